@@ -32,6 +32,7 @@ async function main([subcommand = "", ...args]: readonly string[], surroundings:
 const commands: Readonly<Record<Subcommand, () => Promise<Command>>> = {
   run: async () => (await import("./commands/run.ts")).run,
   demo: async () => (await import("./commands/demo.ts")).demo,
+  doctor: async () => (await import("./commands/doctor.ts")).doctor,
   check: async () => (await import("./commands/check.ts")).check,
   render: async () => (await import("./commands/render.ts")).render,
   send: async () => (await import("./commands/send.ts")).send,

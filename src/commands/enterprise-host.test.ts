@@ -84,6 +84,7 @@ const kubeconfig = () => `--kubeconfig=${join(folder, "kubeconfig")}`;
 const calls: Readonly<Record<Subcommand, (() => Promise<readonly string[]>) | null>> = {
   run: addressesOfRun,
   demo: null,
+  doctor: null,
   status: null,
   history: null,
   check: null,

@@ -1,11 +1,11 @@
-import { parseSourceName } from "../core/fleet/helm-op.ts";
+import { parseSourceNameOrBare } from "../core/fleet/helm-op.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { readSettings } from "../settings/settings.ts";
 import { settingsTable } from "../settings/settings-table.ts";
 import { workloadSettings } from "../settings/workload-settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";
 import { explainRules } from "./explain/explain-rules.ts";
-import { explanations, rolloutJson } from "./explain/explanation.ts";
+import { explanations, isUnconfirmed, rolloutJson } from "./explain/explanation.ts";
 import { stuckReports, stuckText } from "./explain/stuck-reports.ts";
 import { readWorkloads } from "./explain/read-workloads.ts";
 import { rulesInForce } from "./explain/rules-in-force.ts";
@@ -18,11 +18,13 @@ import { type Call, command } from "./command.ts";
 import type { GitRepoName } from "./missing-git-repo-error.ts";
 import { isoTime } from "../core/message/event-document.ts";
 import { checkinIntervalIn, silenceLine, silentClustersIn } from "./explain/silent-clusters.ts";
+import { inItsNamespace, namespaceConflict } from "./named-git-repo.ts";
 
 /**
  * `explain NS/GITREPO`, or `explain NS/helmop/NAME`: shows whether the commit is deployed, in each target. If not, shows which part of the rule
  * is not met, for which bundle and cluster, and since when. Uses the judge of `run`, with the cluster's current state and the
- * state that `run` stored. If it can ask the git host, it says whether Fleet is behind the branch. Exit codes: 0 deployed everywhere; 1 not (yet) deployed; 2 wrong usage.
+ * state that `run` stored. If it can ask the git host, it says whether Fleet is behind the branch.
+ * Exit codes: 0 deployed everywhere, or ready before the install; 1 not (yet) deployed; 2 wrong usage.
  *
  * With `--notifications`: shows what is sent for the GitRepo, and where each field comes from.
  * Exit codes: 0 success; 1 a Notification has a problem; 2 wrong usage.
@@ -52,11 +54,13 @@ function usableVariables({ args, env }: Invocation): { env: Invocation["env"]; w
 
 async function answer(call: Call, whyNoHost: string): Promise<number> {
   const { settings, operands, stdout, say, misuse } = call;
-  const named = parseSourceName(operands[0] ?? "");
+  const named = parseSourceNameOrBare(operands[0] ?? "");
   if (operands.length !== 1 || named === null)
     return misuse("name one GitRepo as NAMESPACE/NAME, or a HelmOp as NAMESPACE/helmop/NAME.");
+  const conflict = namespaceConflict(named, settings);
+  if (conflict !== "") return call.refuse({ code: "SettingConflict", message: conflict });
   if (whyNoHost !== "" && !settings.explainNotifications) say(`the git host is not asked for the branch's head: ${whyNoHost}`);
-  const asked = { ...named, mayAskHost: whyNoHost === "" };
+  const asked = { ...(await inItsNamespace(named, call)), mayAskHost: whyNoHost === "" };
   const { text, isOk } = await (settings.explainNotifications ? sendings(asked, call) : deployment(asked, call));
   stdout.write(text);
   return isOk ? 0 : 1;
@@ -91,7 +95,9 @@ async function deployment(asked: GitRepoName & { readonly mayAskHost: boolean },
   const stuck = stuckReports(cluster.streams, live.view.gitRepo.uid);
   const unseen = asked.mayAskHost ? await unseenHead(live, rules, call) : null;
   const silent = silentClustersIn(live.view, now);
-  const isOk = whole.phase === "ready";
+  // Before the install, nobody can rely on more than Fleet's objects show. After it, only a confirmed commit is a success.
+  const isBeforeInstall = rules.length === 0 && ofRules.length === 0 && cluster.deliveries.length === 0;
+  const isOk = whole.phase === "ready" || (isBeforeInstall && isUnconfirmed(whole, live));
   if (settings.explainOutput === "json") {
     const targets = verdicts.map(({ rollout, notifications }) => ({
       target: rollout.target,

@@ -8,7 +8,7 @@ import { isSilent } from "../core/fleet/checkins.ts";
 import { limits } from "../core/limits.ts";
 
 /** Four times as long as a standby needs to take over. */
-const unseenMs = 60_000;
+export const unseenMs = 60_000;
 
 /** A shard of `run` that has not renewed its Lease. */
 export interface SilentWriter {

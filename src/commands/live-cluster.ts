@@ -2,7 +2,6 @@ import { restoreStream } from "../core/delivery/storage/stored-stream.ts";
 import { attemptOf } from "../core/delivery/stream/receiver-position.ts";
 import type { StreamState } from "../core/delivery/stream/stream.ts";
 import { SecretValueUsers } from "../core/fleet/errors/error-source.ts";
-import { sourceSelectorOf } from "../core/fleet/helm-op.ts";
 import { type GitRepoView, Inventory } from "../core/fleet/inventory.ts";
 import { project } from "../core/fleet/project.ts";
 import { type RolloutMemory, confirm } from "../core/verdict/tracking/memory.ts";
@@ -18,6 +17,7 @@ import { resources } from "../kubernetes/resources.ts";
 import { fleetKinds, kindsWithout } from "../kubernetes/watch-fleet.ts";
 import { type GitRepoName, MissingGitRepoError } from "./missing-git-repo-error.ts";
 import { trackWithStandIns } from "../core/reconcile/deleted-bundles.ts";
+import { narrowed } from "../kubernetes/narrowed.ts";
 
 /** A GitRepo's current state, and the rollout memory that `run` stored, updated with that state. */
 export interface LiveGitRepo {
@@ -97,15 +97,4 @@ export class LiveCluster {
   get streams(): readonly StreamState[] {
     return [...this.#streams.values()];
   }
-}
-
-/** BundleDeployments are in their clusters' namespaces, and a cluster may be in any namespace (BundleNamespaceMapping). */
-function narrowed(
-  kind: keyof typeof fleetKinds,
-  { namespace, name }: GitRepoName,
-): { namespace?: string; labelSelector?: string } {
-  if (kind === "Cluster" || kind === "ClusterGroup") return {};
-  if (kind === "BundleDeployment")
-    return { labelSelector: `${sourceSelectorOf(name)},fleet.cattle.io/bundle-namespace=${namespace}` };
-  return { namespace, ...(kind === "Bundle" && { labelSelector: sourceSelectorOf(name) }) };
 }

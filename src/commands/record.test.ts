@@ -30,6 +30,7 @@ afterEach(async () => {
 
 interface Options {
   readonly kubeconfig?: string;
+  readonly flags?: readonly string[];
   /** Without one nobody stops it: it has to end by itself. */
   readonly signal?: AbortSignal;
 }
@@ -38,7 +39,7 @@ async function ended(file: string, options: Options = {}): Promise<{ exitCode: n
   const { kubeconfig = kubernetes.kubeconfig, signal = new AbortController().signal } = options;
   await writeFile(join(folder, "kubeconfig"), kubeconfig);
   const [stdout, stderr] = [new PassThrough(), new PassThrough()];
-  const args = [file, `--kubeconfig=${join(folder, "kubeconfig")}`];
+  const args = [file, `--kubeconfig=${join(folder, "kubeconfig")}`, ...(options.flags ?? [])];
   const exitCode = await record({
     args,
     env: {},
@@ -67,6 +68,29 @@ test("initial objects have time 0, and later changes have their own time", async
   expect(changes.map(({ ms, type }) => [type, ms > 0])).toEqual([
     ["ADDED", false],
     ["ADDED", true],
+  ]);
+});
+
+test("-n keeps the GitRepos of one namespace with their BundleDeployments, and all clusters", async () => {
+  for (const namespace of ["team-a", "team-b"]) {
+    objects.create(kinds.namespace, { metadata: { name: namespace } }, { nowMs: 0 });
+    for (const kind of [kinds.gitRepo, kinds.cluster])
+      objects.create(kind, { metadata: { name: namespace } }, { nowMs: 0, namespace });
+    const labels = { "fleet.cattle.io/bundle-namespace": namespace };
+    objects.create(kinds.bundleDeployment, { metadata: { name: namespace, labels } }, { nowMs: 0, namespace: "default" });
+  }
+  const stop = new AbortController();
+  const recording = ended(join(folder, "x.gz"), { signal: stop.signal, flags: ["-n", "team-a"] });
+  await until(() => kubernetes.faults.openWatches === 7);
+  stop.abort();
+  await recording;
+  const { changes } = await readRecording(join(folder, "x.gz"));
+  const names = changes.map(({ object }) => object as { kind: string; metadata: { name: string } });
+  expect(names.map((it) => `${it.kind} ${it.metadata.name}`).sort()).toEqual([
+    "BundleDeployment team-a",
+    "Cluster team-a",
+    "Cluster team-b",
+    "GitRepo team-a",
   ]);
 });
 

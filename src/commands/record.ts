@@ -13,6 +13,7 @@ import { kindsWithout, startReflectors } from "../kubernetes/watch-fleet.ts";
 import { clusterProblem } from "./cluster-problem.ts";
 import { stripObject } from "./record/strip-object.ts";
 import { type Call, command } from "./command.ts";
+import { narrowed } from "../kubernetes/narrowed.ts";
 
 /**
  * `record FILE`: writes the changes of the cluster's Fleet objects to a gzipped file until SIGINT or SIGTERM, for a bug report or
@@ -28,7 +29,12 @@ async function recordCluster(call: Call): Promise<number> {
   const client = await connections.kubernetes();
   // Fail early on a forbidden kind. Its watch would never sync, and every change would be recorded as initial state.
   const kinds = kindsWithout(await missingKinds(client, signal));
-  await Promise.all(kinds.map(({ resource }) => tryList(client, resource, signal)));
+  const { shownNamespace } = call.settings;
+  const tried = kinds.map(({ kind, resource }) => ({
+    ...resource,
+    namespace: narrowed(kind, { namespace: shownNamespace }).namespace ?? "",
+  }));
+  await Promise.all(tried.map((it) => tryList(client, it, signal)));
   const lines = await writeRecording({ client, kinds, file }, call);
   say(`${lines} changes in ${file}`);
   return 0;
@@ -41,7 +47,7 @@ interface Recorder {
 }
 
 /** Returns the number of recorded changes. Throws as soon as a write fails. */
-async function writeRecording({ client, kinds, file }: Recorder, { signal, say }: Call): Promise<number> {
+async function writeRecording({ client, kinds, file }: Recorder, { signal, say, settings }: Call): Promise<number> {
   const unwritable = (error: Error) => {
     const message = `${file} cannot be written: ${error.message}. Choose a file in an existing, writable folder with free space.`;
     throw new Error(message, { cause: error });
@@ -51,18 +57,20 @@ async function writeRecording({ client, kinds, file }: Recorder, { signal, say }
   const written = pipeline(gzip, output.createWriteStream()).catch(unwritable);
   const startedMs = systemClock.now();
   const write = (line: unknown) => gzip.write(`${withoutCredentials(JSON.stringify(line))}\n`);
-  const namespace = client.namespace === "default" ? "fleet-default" : client.namespace;
+  const namespace = settings.shownNamespace || (client.namespace === "default" ? "fleet-default" : client.namespace);
   write({ meta: { fleet: "", scenario: "recorded", namespace, started: new Date(startedMs).toISOString(), git: [] } });
   let lines = 0;
   // All initial objects get time 0, however long the listing takes, so that replay has them all before it decides.
   let isSynced = false;
   const reflectors = startReflectors(kinds, ({ kind, resource, secretValueUsers, after }) => {
     const known = new Set<string>();
+    const { labelSelector, ...address } = narrowed(kind, { namespace: settings.shownNamespace });
     return new Reflector<unknown>({
       client,
       clock: systemClock,
       random: Math.random,
-      path: resourcePath(resource),
+      path: resourcePath(resource, address),
+      ...(labelSelector !== undefined && { labelSelector }),
       after,
       project: (object) => stripObject({ ...(object as object), kind }, secretValueUsers),
       onChange(change) {

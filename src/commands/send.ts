@@ -13,6 +13,8 @@ import { type SentTrial, sendTrial } from "./send/send-trial.ts";
 import { isOnHost, isWebhook } from "../core/destination/kinds.ts";
 import { hostTitleOf } from "../core/destination/account.ts";
 import { printable } from "../core/fields/found.ts";
+import type { Finding } from "./doctor/finding.ts";
+import { findingUnusableSecrets } from "./send/unusable-secrets.ts";
 
 /**
  * `send FILE… --event E`: sends each request that `render` shows, once, and prints the result. This tests a receiver, its Secrets
@@ -27,13 +29,16 @@ export const send = withTrials("send", async (call) => {
   for (const name of new Set(call.secretsInFiles))
     say(`the Secret ${printable(name)} in the files is not used: Secrets are read from the cluster. Apply it there first.`);
   const options = { ...call, instance: { ...call.instance, name: trialInstance } };
+  const doubtsOf = findingUnusableSecrets(call);
   let exitCode = 0;
   for (const it of trials) {
     signal.throwIfAborted();
     const trial = apart(it, systemClock.now());
     const sent = await sendTrial(trial, options);
-    stdout.write(settings.renderOutput === "json" ? asJson(sent, trial) : asText(sent, trial));
+    const doubts = verdictOf(sent) === "delivered" ? await doubtsOf(trial.rule) : [];
+    stdout.write(settings.renderOutput === "json" ? asJson(sent, trial, doubts) : asText(sent, trial));
     say(resultLine(sent, trial));
+    for (const doubt of doubts) say(doubtText(doubt));
     if (sent.outcome.kind !== "delivered") exitCode = 1;
   }
   if (trials.some(isFilteredOut) && trials.every((it) => silenceOf(it) !== "")) say(allFilteredText(settings));
@@ -98,11 +103,15 @@ function asText({ requests }: SentTrial, trial: Trial): string {
 }
 
 /** One line per destination, even if it sends nothing. */
-function asJson(sent: SentTrial, { rule: { notification, destination, target }, message: { event } }: Trial): string {
+function asJson(
+  sent: SentTrial,
+  { rule: { notification, destination, target }, message: { event } }: Trial,
+  doubts: readonly Finding[],
+): string {
   const { requests, outcome } = sent;
   const code = outcome.kind === "delivered" ? "" : codeOf(outcome);
   const json = { notification, destination, target, event, outcome: verdictOf(sent), code, reason: reasonOf(sent), requests };
-  return `${JSON.stringify(json)}\n`;
+  return `${JSON.stringify({ ...json, ...(doubts.length > 0 && { warnings: doubts.map(doubtText) }) })}\n`;
 }
 
 /** The result of a trial as one line for standard error. */
@@ -111,4 +120,9 @@ function resultLine(sent: SentTrial, trial: Trial): string {
   const reason = oneLine(reasonOf(sent));
   const code = outcome.kind === "delivered" ? "" : ` [${codeOf(outcome)}]`;
   return `${titleOf(trial)} ${verdicts[verdictOf(sent)]}${reason === "" ? "" : `: ${reason}`}${code}`;
+}
+
+function doubtText({ severity, code, message, commands }: Finding): string {
+  const lead = severity === "notChecked" ? "not checked" : "warning: the installed Signalman could not deliver this";
+  return [`${lead} [${code}]. ${oneLine(message)}`, ...commands].join("\n    ");
 }

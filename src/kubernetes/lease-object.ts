@@ -8,6 +8,11 @@ const leaseUnwatchedMs = 10_000;
 /** The holder's `--agent-checkin-interval`, so that `status` and `explain` call the same clusters silent as its messages do. */
 export const checkinAnnotation = "signalman.dev/agent-checkin-interval-ms";
 
+/** There is one Lease for each shard, in Signalman's own namespace. */
+export function leaseNameOf(shard: string): string {
+  return shard === "" ? "signalman" : `signalman-shard-${shard}`;
+}
+
 /** coordination.k8s.io/v1 Lease, as far as the election reads it. */
 export interface LeaseObject extends KubernetesObject {
   readonly apiVersion?: "coordination.k8s.io/v1";

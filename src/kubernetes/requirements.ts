@@ -25,6 +25,32 @@ const read: readonly KubernetesResource[] = [
   resources.deliveries,
 ];
 
+/** One permission. Its namespace is "" if it is needed in all. */
+export interface Right {
+  readonly verb: string;
+  readonly resource: KubernetesResource;
+  readonly namespace: string;
+  /** Absent: all objects of the kind. */
+  readonly name?: string;
+}
+
+/** The permissions without which Signalman, in this namespace, reports nothing. */
+export function neededRights(namespace: string): readonly Right[] {
+  return [...read.map((resource) => ({ verb: "list", resource, namespace: "" })), ...neededWrites(namespace)];
+}
+
+function neededWrites(namespace: string): readonly Right[] {
+  return [
+    ...["create", "update"].map((verb) => ({ verb, resource: resources.deliveries, namespace: "" })),
+    ...["get", "create", "update"].map((verb) => ({ verb, resource: resources.leases, namespace })),
+  ];
+}
+
+/** `update leases.coordination.k8s.io in namespace signalman`. */
+export function rightText({ verb, resource, namespace }: Right): string {
+  return `${verb} ${nameOf(resource)}${namespace === "" ? "" : ` in namespace ${namespace}`}`;
+}
+
 /**
  * Checks what a Lease holder needs. Reads one object of each kind, and checks the write permissions: without them nothing can be
  * stored, and so nothing is sent. Never rejects.
@@ -81,7 +107,7 @@ function listed(rights: readonly string[]): string {
 const rightsShownMax = 4;
 
 function nameOf({ plural, group }: KubernetesResource): string {
-  return `${plural}.${group}`;
+  return group === "" ? plural : `${plural}.${group}`;
 }
 
 async function failureOf(ask: () => Promise<void>): Promise<KubernetesError | null> {
@@ -99,19 +125,16 @@ async function deniedWrites(
   client: Client,
   { namespace, signal }: { namespace: string; signal: AbortSignal },
 ): Promise<readonly string[]> {
-  const needed = [
-    ...["create", "update"].map((verb) => ({ verb, resource: resources.deliveries, namespace: "" })),
-    ...["get", "create", "update"].map((verb) => ({ verb, resource: resources.leases, namespace })),
-  ];
   const denied = await Promise.all(
-    needed.map(async ({ verb, resource: { group, plural }, namespace }) => {
-      const resourceAttributes = { verb, group, resource: plural, namespace };
+    neededWrites(namespace).map(async (right) => {
+      const { verb, resource } = right;
+      const resourceAttributes = { verb, group: resource.group, resource: resource.plural, namespace: right.namespace };
       const review = { apiVersion: "authorization.k8s.io/v1", kind: "SelfSubjectAccessReview", spec: { resourceAttributes } };
       const { status } = await client
         .create("/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", review, { signal })
         .catch(() => ({ status: null }));
       const isDenied = (status as { allowed?: unknown } | null)?.allowed === false;
-      return isDenied ? [`${verb} ${plural}.${group}${namespace === "" ? "" : ` in namespace ${namespace}`}`] : [];
+      return isDenied ? [rightText(right)] : [];
     }),
   );
   return denied.flat();
@@ -119,12 +142,18 @@ async function deniedWrites(
 
 const oldestMinor = 30;
 
-/** A warning if Kubernetes is older than the oldest supported version; "" if it is not, or if the version is unknown. */
-export async function complainOfVersion(client: Client, signal: AbortSignal): Promise<string> {
-  const version = await client.get("/version", { signal }).catch(() => ({}));
-  const { major, minor, gitVersion } = version as { major?: unknown; minor?: unknown; gitVersion?: unknown };
+/** The server's version, such as v1.34.1; "" if it is not known. `complaint` is "" unless that version is too old. */
+export async function readVersion(client: Client, signal: AbortSignal): Promise<{ version: string; complaint: string }> {
+  const answer = await client.get("/version", { signal }).catch(() => ({}));
+  const { major, minor, gitVersion } = answer as { major?: unknown; minor?: unknown; gitVersion?: unknown };
+  const version = typeof gitVersion === "string" ? gitVersion : "";
   // A minor version may end with "+".
   const isOld = major === "1" && Number.parseInt(String(minor), 10) < oldestMinor;
-  if (!isOld) return "";
-  return `Kubernetes ${String(gitVersion)} is older than 1.${oldestMinor}, the oldest that Signalman supports. Update the cluster.`;
+  const complaint = `Kubernetes ${version} is older than 1.${oldestMinor}, the oldest that Signalman supports. Update the cluster.`;
+  return { version, complaint: isOld ? complaint : "" };
+}
+
+/** A warning if Kubernetes is older than the oldest supported version; "" if it is not, or if the version is unknown. */
+export async function complainOfVersion(client: Client, signal: AbortSignal): Promise<string> {
+  return (await readVersion(client, signal)).complaint;
 }

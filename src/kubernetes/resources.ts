@@ -1,6 +1,7 @@
 import type { KubernetesResource } from "./resource-path.ts";
 
 const fleet = { group: "fleet.cattle.io", version: "v1alpha1" } as const;
+const rbac = { group: "rbac.authorization.k8s.io", version: "v1" } as const;
 const signalman = { group: "signalman.dev", version: "v1alpha1" } as const;
 
 /** Every resource that Signalman reads or writes. */
@@ -19,5 +20,12 @@ export const resources = {
   leases: { group: "coordination.k8s.io", version: "v1", plural: "leases" },
   kubernetesEvents: { group: "events.k8s.io", version: "v1", plural: "events" },
   secrets: { group: "", version: "v1", plural: "secrets" },
+  configMaps: { group: "", version: "v1", plural: "configmaps" },
+  pods: { group: "", version: "v1", plural: "pods" },
+  deployments: { group: "apps", version: "v1", plural: "deployments" },
+  roles: { ...rbac, plural: "roles" },
+  roleBindings: { ...rbac, plural: "rolebindings" },
+  clusterRoles: { ...rbac, plural: "clusterroles" },
+  clusterRoleBindings: { ...rbac, plural: "clusterrolebindings" },
   namespaces: { group: "", version: "v1", plural: "namespaces" },
 } as const satisfies Readonly<Record<string, KubernetesResource>>;

@@ -1,12 +1,8 @@
 import { parseCommitAsTyped, parsePullRequest } from "./change-values.ts";
 import type { Setting } from "./setting.ts";
-import { parseInteger, parseName, parseOneOf, parseUrl } from "./setting-values.ts";
-import type { Subcommand } from "./subcommands.ts";
+import { parseInteger, parseOneOf, parseUrl } from "./setting-values.ts";
 
-/** The subcommands that read the history of rollouts with the user's kubeconfig. */
-export const historyReaders: readonly Subcommand[] = ["status", "history", "board"];
-
-/** The part of `settingsTable` for those subcommands, and for links to the board. Its flags are spelled as in kubectl. */
+/** The part of `settingsTable` for the subcommands that read the history of rollouts, and for links to the board. */
 export const historySettings = {
   boardUrl: {
     flag: "board-url",
@@ -17,34 +13,13 @@ export const historySettings = {
     description:
       "Address at which people open the board. Statuses, check runs, comments and the presets' failures then link to it.",
   },
-  kubeContext: {
-    flag: "context",
-    placeholder: "NAME",
-    usedBy: historyReaders,
-    description: "Context of the kubeconfig. Default: the current one.",
-  },
-  shownNamespace: {
-    flag: "namespace",
-    short: "n",
-    placeholder: "NAME",
-    parse: parseName({ max: 63 }),
-    usedBy: historyReaders,
-    description: "Namespace of the GitRepos. Default: that of the context.",
-  },
-  allNamespaces: {
-    flag: "all-namespaces",
-    short: "A",
-    fallback: false,
-    usedBy: historyReaders,
-    description: "Shows the GitRepos of all namespaces.",
-  },
   historyOutput: {
     flag: "output",
     short: "o",
     placeholder: "FORM",
     parse: parseOneOf(["text", "wide", "json"] as const),
     fallback: "text",
-    usedBy: ["status", "history"],
+    usedBy: ["status", "history", "doctor"],
     description: "Output format: text, wide (text in which nothing is cut) or json (one object). Default: text.",
   },
   askedPullRequest: {

@@ -1,6 +1,7 @@
 import { limits } from "../core/limits.ts";
 import { parseAllowedEgress } from "../http/egress.ts";
-import { historyReaders, historySettings } from "./history-settings.ts";
+import { clusterSettings } from "./cluster-settings.ts";
+import { historySettings } from "./history-settings.ts";
 import { proxySettings } from "./proxy-settings.ts";
 import type { Setting } from "./setting.ts";
 import {
@@ -19,7 +20,6 @@ import { workloadSettings } from "./workload-settings.ts";
 /** A day. A cluster is reported offline only after three intervals. */
 const checkinIntervalMaxMs = 86_400_000;
 
-const kubernetes: readonly Subcommand[] = ["run", "render", "send", "explain", "record", "setup", ...historyReaders];
 const gitHub: readonly Subcommand[] = ["run", "render", "send", "explain"];
 /** The subcommands that must know where GitHub is. */
 const gitHubHosts: readonly Subcommand[] = [...gitHub, "replay", "setup"];
@@ -32,21 +32,7 @@ export const logLevels = ["trace", "debug", "info", "warn", "error", "fatal"] as
  * it. `satisfies` keeps the types of each entry, from which `Settings` is derived.
  */
 export const settingsTable = {
-  kubeconfig: {
-    flag: "kubeconfig",
-    variable: "KUBECONFIG",
-    placeholder: "FILE",
-    usedBy: kubernetes,
-    description: "Kubeconfig of the management cluster. Default: the Pod's own service account, else ~/.kube/config.",
-  },
-  namespace: {
-    flag: "namespace",
-    variable: "SIGNALMAN_NAMESPACE",
-    placeholder: "NAME",
-    parse: parseName({ max: 63 }),
-    usedBy: ["run", "setup"],
-    description: "Namespace of the Lease (run) or of the Secret (setup). Default: the Pod's own (run only), else signalman.",
-  },
+  ...clusterSettings,
   name: {
     flag: "name",
     variable: "SIGNALMAN_NAME",

@@ -33,16 +33,23 @@ export function readSettings(subcommand: Subcommand, { args, env }: Source): Rea
   if (wantsHelp) return { kind: "help" };
   const settings: Record<string, unknown> = {};
   for (const [name, setting] of entries) {
-    const source = setting.usedBy.includes(subcommand)
-      ? { given: flags[setting.flag ?? ""], env }
-      : { given: undefined, env: {} };
-    const read = readSetting(setting, source);
+    const read = readSetting(setting, sourceFor(setting, { subcommand, flags, env }));
     if ("problem" in read) problems.push(read.problem);
     else settings[name] = read.value;
   }
   if (problems.length === 0) problems.push(...refusals(subcommand, settings as Settings));
   if (problems.length > 0) return { kind: "refused", problems };
   return { kind: "settings", settings: settings as Settings, operands };
+}
+
+/** The settings of a `run` that was started elsewhere, perhaps in another version. What cannot be read here has its default. */
+export function settingsOfRun({ args, env }: Source): Settings {
+  const { flags } = readFlags("run", args);
+  const values = entries.map(([name, setting]) => {
+    const read = readSetting(setting, sourceFor(setting, { subcommand: "run", flags, env }));
+    return [name, "value" in read ? read.value : (setting.fallback ?? "")];
+  });
+  return Object.fromEntries(values) as Settings;
 }
 
 type Given = string | boolean | readonly (string | boolean)[] | undefined;
@@ -52,6 +59,14 @@ interface ReadFlags {
   readonly operands: readonly string[];
   readonly wantsHelp: boolean;
   readonly problems: SettingProblem[];
+}
+
+/** A subcommand that does not use the setting gives it nothing. */
+function sourceFor(
+  { usedBy, flag = "" }: Setting,
+  { subcommand, flags, env }: { subcommand: Subcommand; flags: ReadFlags["flags"]; env: Source["env"] },
+): { given: Given; env: Source["env"] } {
+  return usedBy.includes(subcommand) ? { given: flags[flag], env } : { given: undefined, env: {} };
 }
 
 function readFlags(subcommand: Subcommand, args: readonly string[]): ReadFlags {

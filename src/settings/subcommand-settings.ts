@@ -46,7 +46,7 @@ export const subcommandSettings = {
   },
   gitRepo: {
     flag: "gitrepo",
-    placeholder: "NAMESPACE/NAME",
+    placeholder: "[NAMESPACE/]NAME",
     parse: parseGitRepoName,
     fallback: null,
     usedBy: trying,
@@ -95,6 +95,7 @@ export const subcommandSettings = {
   },
   renderOutput: {
     flag: "output",
+    short: "o",
     placeholder: "FORM",
     parse: parseOneOf(["text", "json"] as const),
     fallback: "text",
@@ -103,6 +104,7 @@ export const subcommandSettings = {
   },
   explainOutput: {
     flag: "output",
+    short: "o",
     placeholder: "FORM",
     parse: parseOneOf(["text", "json"] as const),
     fallback: "text",

@@ -8,6 +8,13 @@ export const subcommandTexts = {
     operands: "",
     does: "Runs Signalman against a simulated cluster, Fleet and GitHub, with a page in the browser.",
   },
+  doctor: {
+    operands: "",
+    does:
+      "Shows what Signalman will do in your fleet: stages, production, apps in trouble, git hosts and Helm values. After the install, " +
+      "also shows what keeps a message from arriving, with the remedy. It only reads. Exit codes: 0 nothing found; " +
+      "1 something cannot arrive; 2 wrong usage; 3 nothing found, but you may not read all that it checks.",
+  },
   check: {
     operands: "FILE…",
     does:
@@ -29,7 +36,7 @@ export const subcommandTexts = {
     does: "Prints a webhook's preset as a full Notification, for your own wording. Without a name, lists the presets.",
   },
   explain: {
-    operands: "NAMESPACE/GITREPO",
+    operands: "[NAMESPACE/]GITREPO",
     does:
       "Shows whether a GitRepo's commit is deployed. If not, shows what it waits for and since when, and exits with 1. " +
       "If it can ask the git host, also shows a newer commit of the branch that Fleet has not seen. " +

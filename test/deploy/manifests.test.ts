@@ -56,6 +56,14 @@ const needed: Readonly<Record<keyof typeof resources, Readonly<Record<string, re
   kubernetesEvents: { [nameOf(resources.kubernetesEvents)]: ["create"] },
   secrets: { [nameOf(resources.secrets)]: ["get"] },
   namespaces: { [`${nameOf(resources.namespaces)} kube-system`]: ["get"] },
+  // Only `doctor` and `send` read these, with the user's own rights.
+  configMaps: {},
+  pods: {},
+  deployments: {},
+  roles: {},
+  roleBindings: {},
+  clusterRoles: {},
+  clusterRoleBindings: {},
 };
 
 describe("deploy/", () => {

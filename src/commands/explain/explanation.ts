@@ -36,7 +36,7 @@ export function explanations(verdicts: readonly Verdict[], known: Omit<Explained
  */
 export function explanation(rollout: Rollout, explained: Explained): string {
   const { gitRepo, target, key, failure, waitingFor, startedMs } = rollout;
-  const { now, isRemembered } = explained;
+  const { now } = explained;
   const since = startedMs < now ? `; since ${duration(now - startedMs)}` : "";
   const subject = `${gitRepo.namespace}/${gitRepo.name}${target === "" ? "" : ` (${target})`}`;
   const lines = [
@@ -51,7 +51,7 @@ export function explanation(rollout: Rollout, explained: Explained): string {
   if (others.length > 0) lines.push("  waits for (A applied, B every bundle, C every cluster):");
   for (const reason of others) lines.push(`    ${reasonCodes[reason.code].part}  ${reasonLine(reason, gitRepo, now)}`);
   if (rollout.workloadUrl !== undefined) lines.push(`  in Rancher: ${rollout.workloadUrl}`);
-  if (!isRemembered && waitingFor.length > 0 && waitingFor.every((it) => reasonCodes[it.code].work === "proof")) {
+  if (lacksOnlyProof(rollout, explained)) {
     lines.push(
       `  This needs the rollout's history, and "signalman run" has stored none. Try again after it has watched the rollout.`,
     );
@@ -74,8 +74,19 @@ export function unreadable({ gitRepo: { name, gitPolling, gitPollingMs } }: Roll
   return [`  ${detail}: ${errorLine(gitPolling.message)}${since}`];
 }
 
-export function verdict({ phase, waitingFor }: Rollout, { hasRun }: Explained): string {
+/** True if every cluster is ready, and only `run` could have seen that they run this commit. */
+export function isUnconfirmed(rollout: Rollout, explained: Pick<Explained, "isRemembered">): boolean {
+  return lacksOnlyProof(rollout, explained) && rollout.clusters.ready === rollout.clusters.total;
+}
+
+function lacksOnlyProof({ waitingFor }: Rollout, { isRemembered }: Pick<Explained, "isRemembered">): boolean {
+  return !isRemembered && waitingFor.length > 0 && waitingFor.every((it) => reasonCodes[it.code].work === "proof");
+}
+
+export function verdict(rollout: Rollout, explained: Explained): string {
+  const [{ phase, waitingFor }, { hasRun }] = [rollout, explained];
   if (phase === "ready") return "deployed";
+  if (isUnconfirmed(rollout, explained)) return "ready; cannot be confirmed without Signalman";
   const hasDrifted = waitingFor.length > 0 && waitingFor.every((it) => it.code === "Modified");
   if (hasDrifted && (hasRun ?? phase !== "failed")) return `deployed, then ${lowered(verdictWords.edited.label)}`;
   if (hasRun === true) return phase === "failed" ? "deployed, and failed since" : "deployed, but currently unhealthy";

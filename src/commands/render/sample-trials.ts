@@ -19,18 +19,21 @@ import { stagesIn } from "../../core/message/stage-data.ts";
 import { clusterEvents } from "../../core/notification/schema/destination-events.ts";
 import { sampleRules } from "../check/sample-rules.ts";
 
-type SampleSettings = Partial<Pick<Settings, "triedApp" | "triedAppNamespace" | "triedAppLabels" | "triedStage">>;
+type SampleSettings = Partial<
+  Pick<Settings, "triedApp" | "triedAppNamespace" | "triedAppLabels" | "triedStage" | "shownNamespace">
+>;
 
 /**
  * The messages that Notifications would send for a sample GitRepo in each of their namespaces, with overrides resolved as in
- * `run`. `gitRepos` is ignored, because the user wants to see the requests and not the selection. The namespace is fleet-default
- * if a Notification has none, or if there are only ClusterNotifications.
+ * `run`. `gitRepos` is ignored, because the user wants to see the requests and not the selection. The namespace is that of `-n`,
+ * or else fleet-default, if a Notification has none, or if there are only ClusterNotifications.
  */
 export function sampleTrials(
   notifications: readonly Notification[],
   event: EventType,
   settings: SiteSettings & SampleSettings = { gheHost: "", gitHubApiUrl: "" },
 ): Trials {
+  const defaultNamespace = settings.shownNamespace || "fleet-default";
   const placed = notifications.map((it) => withNamespace(it, defaultNamespace));
   const namespaces = new Set(placed.map((it) => it.identity.namespace).filter((it) => it !== ""));
   const resolution = resolveRules(placed);
@@ -59,8 +62,6 @@ export function sampleTrials(
 export function stageRemarks(notifications: readonly Notification[], known: KnownStages): readonly string[] {
   return notifications.flatMap((it) => unknownStagesOf(it, known)).map((it) => `${it.message} [${it.code}]`);
 }
-
-const defaultNamespace = "fleet-default";
 
 /** Such a receiver gets a success as a recovery, which resolves the alert that a trial of a failure has opened. */
 function mayReadEndsFailure({ config, when }: Rule): boolean {

@@ -20,6 +20,8 @@ import { withBoardOf } from "../../core/message/links/board-link.ts";
 import { doubtsOf } from "../../core/notification/resolving/doubts.ts";
 import { lostAuthOf } from "../../core/notification/resolving/lost-auth.ts";
 import { unknownDefault } from "../../core/notification/resolving/override-problems.ts";
+import { withNamespace } from "../check/placed-anywhere.ts";
+import { inItsNamespace, namespaceConflict } from "../named-git-repo.ts";
 
 export interface TrialCall extends Call {
   /** The rules that were asked for, each with the message that it would get. */
@@ -42,12 +44,13 @@ export function withTrials(subcommand: Subcommand, use: (call: TrialCall) => Pro
     const { settings, operands, say, misuse } = call;
     const { event } = settings;
     if (operands.length === 0) return misuse("name at least one file, folder, or - for the standard input.");
-    if (event === "") return misuse("--event is missing. Write --event GitRepoReady, for instance.");
-    const conflict = conflictOf(event, settings);
+    const conflict = event === "" ? "" : conflictOf(event, settings);
     if (conflict !== "") return misuse(conflict);
     const written = await readNotifications(operands, call);
     if (typeof written === "number") return written;
-    const notifications = written.notifications.map(validOf).filter((it) => it !== null);
+    const valid = written.notifications.map(validOf).filter((it) => it !== null);
+    const notifications = valid.map((it) => withNamespace(it, settings.shownNamespace));
+    if (event === "") return misuse(`--event is missing. Write --event ${firstEventOf(notifications)}, for instance.`);
     for (const { message, code } of doubtsAmong(notifications)) say(`${oneLine(message)} [${code}]`);
     const made = await trialsOf(notifications, event, call);
     const { trials, remarks, clusterUid } = made;
@@ -70,6 +73,13 @@ export function withTrials(subcommand: Subcommand, use: (call: TrialCall) => Pro
   return command(subcommand, perform, clusterProblem);
 }
 
+/** An event for which the files send something. */
+function firstEventOf(notifications: readonly Notification[]): EventType {
+  const rules = sampleTrials(notifications, "GitRepoReady").trials.map((it) => it.rule);
+  const events = rules.filter((it) => !it.suspended).flatMap((it) => [...it.events]);
+  return events.find((it) => it === "GitRepoReady") ?? events[0] ?? "GitRepoReady";
+}
+
 function doubtsAmong(valid: readonly Notification[]): readonly Problem[] {
   return valid.flatMap((it) => [...doubtsOf(it, { valid, invalid: [], isComplete: false }), ...lostAuthOf(it, valid)]);
 }
@@ -83,13 +93,14 @@ function problemsOf({ notifications: valid, problems }: Trials): readonly Proble
 }
 
 /** The error if the flags do not fit the event, or each other; otherwise "". */
-function conflictOf(event: EventType, { gitRepo, triedApp, triedAppNamespace, triedAppLabels }: Settings): string {
+function conflictOf(event: EventType, settings: Settings): string {
+  const { gitRepo, triedApp, triedAppNamespace, triedAppLabels } = settings;
   const describesApp = triedAppNamespace !== "" || triedAppLabels.length > 0;
   if (!isAppEvent(event) && (describesApp || triedApp !== ""))
     return `${event} is not about an app. Omit the flags that begin with --app, or choose an event such as AppFailed.`;
   if (gitRepo === null) return "";
   if (describesApp) return "an app of --gitrepo has its own namespace and labels. Omit --app-namespace and --app-label.";
-  if (isLiveEvent(event) || isAppEvent(event)) return "";
+  if (isLiveEvent(event) || isAppEvent(event)) return namespaceConflict(gitRepo, settings);
   return `${event} cannot be built from a GitRepo's current state. Omit --gitrepo to use a sample, or choose an app event or one of ${liveEvents.join(", ")}.`;
 }
 
@@ -119,5 +130,5 @@ async function trialsOf(notifications: readonly Notification[], event: EventType
   if (gitRepo === null || !(isLiveEvent(event) || isAppEvent(event))) return sampleTrials(notifications, event, settings);
   // Imported late, because a sample needs no Kubernetes client.
   const { liveTrials } = await import("./live-trials.ts");
-  return await liveTrials(notifications, { ...gitRepo, event }, call);
+  return await liveTrials(notifications, { ...(await inItsNamespace(gitRepo, call)), event }, call);
 }

@@ -15,7 +15,7 @@ import { createMetrics } from "../../telemetry/metrics.ts";
 import { startHttpClient } from "../start-http-client.ts";
 import { awaitCluster } from "./await-cluster.ts";
 import { Term, type TermOptions } from "./term.ts";
-import { checkinAnnotation } from "../../kubernetes/lease-object.ts";
+import { checkinAnnotation, leaseNameOf } from "../../kubernetes/lease-object.ts";
 
 export interface Signalman {
   /** "http://127.0.0.1:9090": /metrics, /healthz, /readyz. */
@@ -59,7 +59,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
 
   async function startWatching(kubernetes: KubernetesClient): Promise<void> {
     const { signal } = abort;
-    const place = leaseNameOf(settings, kubernetes);
+    const place = leasePlaceOf(settings, kubernetes);
     const cluster = await awaitCluster({ client: kubernetes, namespace: place.namespace, clock, health, log, signal });
     if (cluster === null || isStopping) return;
     const identity = identityOf(settings);
@@ -109,8 +109,8 @@ function hookHandlers(term: () => Term | null): Pick<StartGitHubOptions, HookedU
 }
 type HookedUp = "isWorking" | "onPushed" | "onInstalled" | "onRerequested";
 
-async function kubernetesOf({ kubeconfig }: Settings, clock: Clock): Promise<KubernetesClient> {
-  return new KubernetesClient({ credentials: await loadCredentials(kubeconfig, clock), clock });
+async function kubernetesOf({ kubeconfig, kubeContext }: Settings, clock: Clock): Promise<KubernetesClient> {
+  return new KubernetesClient({ credentials: await loadCredentials(kubeconfig, clock, kubeContext), clock });
 }
 
 /** A restarted container can reuse the Pod's identity, because the previous one has exited. Outside a Pod that is unknown. */
@@ -137,8 +137,7 @@ function followLease(
   look();
 }
 
-/** One lease for each shard, in Signalman's own namespace. */
-function leaseNameOf({ namespace, shardId }: Settings, kubernetes: KubernetesClient): { namespace: string; name: string } {
+function leasePlaceOf({ namespace, shardId }: Settings, kubernetes: KubernetesClient): { namespace: string; name: string } {
   const own = kubernetes.namespace === "default" ? "signalman" : kubernetes.namespace;
-  return { namespace: namespace || own, name: shardId === "" ? "signalman" : `signalman-shard-${shardId}` };
+  return { namespace: namespace || own, name: leaseNameOf(shardId) };
 }

@@ -1,6 +1,6 @@
 import type { Writable } from "node:stream";
 import { systemClock } from "../../clock/system-clock.ts";
-import { helmOpRecordName, parseSourceName } from "../../core/fleet/helm-op.ts";
+import { helmOpRecordName, parseSourceNameOrBare } from "../../core/fleet/helm-op.ts";
 import { historyName } from "../../core/history/kept-history.ts";
 import { type App, appsOf, gitRepoOf } from "../../core/history/questions/apps.ts";
 import { bundleAppsOf, bundlesNamed } from "../../core/history/questions/bundle-apps.ts";
@@ -18,11 +18,9 @@ import { type Call, command } from "../command.ts";
 import type { Command } from "../invocation.ts";
 import { silenceText } from "../silence-text.ts";
 import { line, printableJson } from "./table.ts";
-import { type Answer, type View, timeJson, timeText } from "./view.ts";
+import { type Answer, type View, timeJson, timeText, widthFor } from "./view.ts";
 import type { GitRepoName } from "../missing-git-repo-error.ts";
-
-/** The width of lines that do not go to a terminal. */
-const pipeWidth = 100;
+import { namespaceConflict } from "../named-git-repo.ts";
 
 export interface Found {
   /** Everything that was read. */
@@ -115,27 +113,26 @@ function viewOf({ historyOutput, allNamespaces }: Settings, stdout: Writable & {
   return {
     now: systemClock.now(),
     offsetAt: (ms) => -new Date(ms).getTimezoneOffset(),
-    width: historyOutput === "wide" ? Infinity : stdout.columns || pipeWidth,
+    width: widthFor(historyOutput, stdout),
     showsNamespaces: allNamespaces,
   };
 }
 
 /** Reads `NAMESPACE/NAME` as `explain` does, and `NAME` or `KIND/NAME` as kubectl does. What is not given is "". */
-function askedGitRepo(operands: readonly string[], { shownNamespace: given, askedTime }: Settings): GitRepoName | SettingProblem {
+function askedGitRepo(operands: readonly string[], settings: Settings): GitRepoName | SettingProblem {
+  const { askedTime } = settings;
   // A shell splits `--at 2h ago`, and the duration alone means the same.
   const words = operands.filter((it) => askedTime === "" || it !== "ago");
   const [text] = words;
   if (text === undefined) return { namespace: "", name: "" };
-  const [, kind = "", bare] = /^(?:(gitrepo|helmop)s?\/)?([^/]+)$/i.exec(text) ?? [];
-  const inContext = (name: string) => ({ namespace: "", name: kind.toLowerCase() === "helmop" ? helmOpRecordName(name) : name });
-  const asked = bare === undefined ? parseSourceName(text) : inContext(bare);
+  const asked = parseSourceNameOrBare(text);
   if (words.length > 1 || asked === null || !/^[\w./-]+$/.test(text)) {
     const found = words.map((it) => JSON.stringify(it.slice(0, 100))).join(", ");
     const remedy = askedTime === "" ? "" : " Put a time with spaces in quotes.";
     return { code: "WrongArguments", message: `takes one GitRepo, as NAMESPACE/NAME or NAME, and found ${found}.${remedy}` };
   }
-  if (given === "" || asked.namespace === "" || asked.namespace === given) return asked;
-  return { code: "SettingConflict", message: `${text} is not in the namespace ${given}. Leave out -n.` };
+  const conflict = namespaceConflict(asked, settings);
+  return conflict === "" ? asked : { code: "SettingConflict", message: conflict };
 }
 
 /** Takes each name that a table shows: a GitRepo's, that of one target's object in `kubectl get`, or an app's. */

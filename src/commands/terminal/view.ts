@@ -1,3 +1,4 @@
+import type { Writable } from "node:stream";
 import { appVersionOf } from "../../core/app/version.ts";
 import { objectNameOf } from "../../core/fleet/helm-op.ts";
 import { valuesRemark } from "../../core/fleet/values-remark.ts";
@@ -16,6 +17,14 @@ export interface View {
   /** No line is wider than this. It is Infinity for `-o wide`, which shows everything. */
   readonly width: number;
   readonly showsNamespaces: boolean;
+}
+
+/** The width of lines that do not go to a terminal. */
+const pipeWidth = 100;
+
+/** The value of `View.width` for the flag `--output`. */
+export function widthFor(output: string, stdout: Writable & { readonly columns?: number }): number {
+  return output === "wide" ? Infinity : stdout.columns || pipeWidth;
 }
 
 /** An answer in both forms. Only the one that is printed is made. */

@@ -79,6 +79,11 @@ export function stageOf({ target, named = "", cluster = unnamedCluster }: StageS
   return name === "" && cluster.name !== "" ? { name: cluster.name, isProduction, isOfCluster: true } : { name, isProduction };
 }
 
+/** True for a stage that is production although its name does not say so. Its cluster may still say so. */
+export function isProductionWithoutName({ name, isProduction }: Stage): boolean {
+  return isProduction && namesProduction(name) === undefined;
+}
+
 /** The stage as people read it. If `named` differs from the target, the text has both: `prod (eu)`. */
 export function stageText(target: string, named = ""): string {
   const stage = stageOf({ target, named }).name;

@@ -31,6 +31,13 @@ export function parseSourceName(text: string): { readonly namespace: string; rea
   return { namespace, name: helmOp === undefined ? name : helmOpRecordName(name) };
 }
 
+/** Like `parseSourceName`, and also takes the forms of kubectl: NAME, gitrepo/NAME and helmop/NAME. Their namespace is "". */
+export function parseSourceNameOrBare(text: string): ReturnType<typeof parseSourceName> {
+  const [, kind = "", name] = /^(?:(gitrepo|helmop)s?(?:\.fleet\.cattle\.io)?\/)?([^/\s]+)$/i.exec(text) ?? [];
+  if (name === undefined) return parseSourceName(text);
+  return { namespace: "", name: kind.toLowerCase() === "helmop" ? helmOpRecordName(name) : name };
+}
+
 /** The kind of the record that an object of this kind makes. */
 export function recordKindOf(kind: FleetObjectKind): FleetKind {
   return kind === "HelmOp" ? "GitRepo" : kind;

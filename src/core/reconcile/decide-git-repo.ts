@@ -66,7 +66,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   state.decided.set(uid, now);
   cancelRelabellingWakes(state, seen);
   state.references.forget(uid);
-  const { view, memory, wakeAtMs: absenceWakeAtMs } = follow(state, seen, now);
+  const { view, memory, wakeAtMs: absenceWakeAtMs } = followGitRepo(state, seen, now);
   const rules = rulesInOrder(state, view);
   const judging = new Judging(state, { view, memory, rules }, now);
   const gaugeWakeAtMs = followFailingApps(state, { gitRepo, memory, judging }, now);
@@ -111,7 +111,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
 }
 
 /** Brings the GitRepo's memory up to date. The view that is returned has the names of the apps. */
-function follow(
+export function followGitRepo(
   state: CoreState,
   seen: GitRepoView,
   now: number,

@@ -1,4 +1,4 @@
-import { type MatchingTarget, clusterStageOf, withFleetTargets } from "../app/cluster-stage.ts";
+import { type MatchingTarget, type StageClue, clusterStageOf, decidingClueOf, withFleetTargets } from "../app/cluster-stage.ts";
 import { type ClusterStage, unnamedCluster } from "../app/stage.ts";
 import type { Inventory } from "../fleet/inventory.ts";
 import { clusterKeyOf, keyOf } from "../fleet/record-key.ts";
@@ -66,11 +66,19 @@ export class ClusterStages {
 
   /** The stage of a cluster with these labels and groups, such as those that it had before. */
   ofGrouped(subject: Grouped): ClusterStage {
-    const targets = this.#sources.lists.flatMap(({ targets: set, isOfTenant }): MatchingTarget | [] => {
+    return clusterStageOf(subject.cluster, this.#targetsOf(subject));
+  }
+
+  /** See `decidingClueOf`. */
+  clueOf(cluster: ClusterRecord): StageClue | null {
+    return decidingClueOf(cluster, this.#targetsOf(this.#knownOf(cluster)));
+  }
+
+  #targetsOf(subject: Grouped): readonly MatchingTarget[] {
+    return this.#sources.lists.flatMap(({ targets: set, isOfTenant }): MatchingTarget | [] => {
       const name = targetOf(set, subject);
       return name === "" ? [] : { name, isOfTenant };
     });
-    return clusterStageOf(subject.cluster, targets);
   }
 
   #read(cluster: ClusterRecord): Known {

@@ -126,9 +126,14 @@ export function settlePolicy(
   return { rules: rules.filter(isAllowed), problems: refused.map((it) => refusal(it, { gitRepo, mayComment })) };
 }
 
+/** A grant as it is written in `--repository-policy`. */
+export function grantText({ namespace, host, repository, only }: RepositoryGrant): string {
+  return `${namespace}=${[host, repository, only].filter((it) => it !== undefined).join(":")}`;
+}
+
 /** The sentence that proposes a grant in a message. */
-export function proposeGrant({ namespace, repository, only }: RepositoryGrant): string {
-  const grant = `${namespace}=${repository.replaceAll(/[^\w./~*-]/g, "?")}${only === undefined ? "" : `:${only}`}`;
+export function proposeGrant({ repository, ...others }: RepositoryGrant): string {
+  const grant = grantText({ ...others, repository: repository.replaceAll(/[^\w./~*-]/g, "?") });
   return `Signalman's administrator can allow it with ${grant} in the chart's value repositoryPolicy, or with --repository-policy ${grant}.`;
 }
 

@@ -132,3 +132,8 @@ export function isConfirmation({ code }: { readonly code: ReasonCode }): boolean
 export function isMissingDependency({ code, message }: { readonly code: ReasonCode | null; readonly message: string }): boolean {
   return code === "DependencyWait" && message.includes("no bundles matching labels");
 }
+
+/** True for the errors that keep Fleet from applying a commit at all, also while their grace period lasts. */
+export function blocksCommit({ code }: { readonly code: ReasonCode }): boolean {
+  return reasonCodes[code].part === "A" && reasonCodes[code].deadline === "grace";
+}

@@ -1,0 +1,82 @@
+import { writeFile } from "node:fs/promises";
+import { describe, expect, test } from "vitest";
+import { parseDocument } from "yaml";
+import { runCommand } from "../../test/docs/run-command.ts";
+import { type DoctorStage, addUsualFleet, useDoctorStage } from "../../test/samples/doctor-stage.ts";
+import { readSettings, settingsOfRun } from "../settings/settings.ts";
+import { settingsTable } from "../settings/settings-table.ts";
+import { explain } from "./explain.ts";
+import { render } from "./render.ts";
+
+const start = useDoctorStage();
+
+test.each(settingsTable.kubeconfig.usedBy)("%s reads a cluster, so it takes --context and -n", (subcommand) => {
+  const args = ["--context", "rancher", "-n", "team-a"];
+  const read = readSettings(subcommand, { args, env: {} });
+  // The runtime of a test is not one that `run` accepts, and that is checked only after the flags.
+  const problems = read.kind === "refused" ? read.problems.filter((it) => it.code !== "UnsafeRuntime") : [];
+  expect(problems).toEqual([]);
+  const { kubeContext, namespace, shownNamespace } = read.kind === "settings" ? read.settings : settingsOfRun({ args, env: {} });
+  expect([kubeContext, namespace + shownNamespace]).toEqual(["rancher", "team-a"]);
+});
+
+/** The cluster is only in the context `rancher`, whose namespace is fleet-default. */
+async function inAnotherContext(stage: DoctorStage): Promise<Record<string, string>> {
+  const kubeconfig = parseDocument(stage.api.kubeconfig);
+  kubeconfig.setIn(["contexts", 0, "name"], "rancher");
+  kubeconfig.setIn(["contexts", 0, "context", "namespace"], "fleet-default");
+  kubeconfig.set("current-context", "another");
+  await writeFile(stage.kubeconfig, String(kubeconfig));
+  return { KUBECONFIG: stage.kubeconfig };
+}
+
+describe("explain", () => {
+  test.each([
+    ["fleet-default/shop"],
+    ["shop"],
+    ["gitrepo/shop"],
+    ["shop -n fleet-default"],
+    ["-n=fleet-default fleet-default/shop"],
+  ])("%s, before the install, is ready and not confirmed", async (args) => {
+    const env = await inAnotherContext(addUsualFleet(await start("signalman.dev")));
+    const { exitCode, stdout } = await runCommand(explain, [...args.split(" "), "--context=rancher"], "", env);
+    expect(stdout).toContain("\n  ready; cannot be confirmed without Signalman; clusters: 3/3 ready\n");
+    expect(exitCode).toBe(0);
+  });
+
+  test("a sick GitRepo is no success before the install, and an unconfirmed one is none after it", async () => {
+    const stage = addUsualFleet(await start());
+    const explained = (name: string) => runCommand(explain, [`fleet-default/${name}`], "", { KUBECONFIG: stage.kubeconfig });
+    expect(await explained("search")).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("not deployed yet") });
+    await stage.install();
+    expect((await explained("shop")).exitCode).toBe(1);
+  });
+
+  test("two namespaces are refused", async () => {
+    const { exitCode, stderr } = await runCommand(explain, ["fleet-default/shop", "-n", "team-a"]);
+    expect([exitCode, stderr]).toEqual([
+      2,
+      "signalman explain: fleet-default/shop is not in the namespace team-a. Leave out -n. [SettingConflict]\n",
+    ]);
+  });
+});
+
+describe("render", () => {
+  const file = `{ apiVersion: signalman.dev/v1alpha1, kind: Notification, metadata: { name: hook }, spec: { destinations: [
+    { name: hook, events: [AppFailed], webhook: { url: "https://example.com/{{gitRepo.namespace}}/{{gitRepo.name}}" } }] } }`;
+
+  test("-n is the namespace of a file that names none", async () => {
+    expect((await runCommand(render, ["-", "--event=AppFailed", "-n", "team-a"], file)).stdout).toContain("example.com/team-a/");
+  });
+
+  test("--gitrepo takes a bare name", async () => {
+    const env = await inAnotherContext(addUsualFleet(await start()));
+    const { stdout } = await runCommand(render, ["-", "--event=AppFailed", "--gitrepo=search", "--context=rancher"], file, env);
+    expect(stdout).toContain("example.com/fleet-default/search");
+  });
+
+  test("without --event, it proposes one for which the file sends something", async () => {
+    const [, event = ""] = /Write --event (\w+)/.exec((await runCommand(render, ["docs/recipes/slack.yaml"])).stderr) ?? [];
+    expect((await runCommand(render, ["docs/recipes/slack.yaml", `--event=${event}`])).stdout).toContain("POST");
+  });
+});

@@ -1,0 +1,156 @@
+import { silentText } from "../../core/history/questions/silent-clusters.ts";
+import { listNames } from "../../core/message/sentences/names.ts";
+import { oneLine } from "../../core/text/one-line.ts";
+import { indented, line } from "../terminal/table.ts";
+import { widthOf } from "../terminal/width.ts";
+import type { Diagnosis } from "./examine.ts";
+import { type Finding, counted, severities } from "./finding.ts";
+import { type Remedies, helmFlags } from "./remedies.ts";
+import { troubleWords } from "./troubles.ts";
+import type { Version } from "./versions.ts";
+import type { StageAndWhy, Workspace } from "./workspaces.ts";
+
+/** How much of each list is shown, so that a large fleet still fits on a screen or two. `-o wide` shows all. */
+const shownMax = { findingsOfCode: 3, workspaces: 5, stages: 8, troubles: 6, hosts: 4, names: 3, apps: 8 };
+
+interface Showing {
+  /** Infinity: nothing is cut. */
+  readonly width: number;
+  readonly remedies: Remedies;
+}
+
+/** The findings come first, then the fleet, and then one line with the result. A command is never wrapped. */
+export function diagnosisText(diagnosis: Diagnosis, showing: Showing): string {
+  const { width } = showing;
+  const byCode = Map.groupBy(diagnosis.findings, (it) => `${it.severity} ${it.code}`);
+  const paragraphs = [
+    headlines(diagnosis)
+      .map((it) => line(it, width))
+      .join(""),
+    ...[...byCode.values()].map((same) =>
+      firstOf(
+        same.map((it) => findingText(it, width)),
+        { max: same[0]?.severity === "notChecked" ? Infinity : shownMax.findingsOfCode, what: "of this kind", width },
+      ),
+    ),
+    firstOf(
+      diagnosis.workspaces.map((it) => workspaceText(it, width)),
+      { max: shownMax.workspaces, what: "workspaces", width },
+    ),
+    troublesText(diagnosis, showing),
+    hostsText(diagnosis, width) + valuesText(diagnosis, width),
+    line(resultOf(diagnosis), width),
+  ];
+  return paragraphs.filter((it) => it !== "").join("\n");
+}
+
+function firstOf(texts: readonly string[], { max, what, width }: { max: number; what: string; width: number }): string {
+  const more = width === Infinity ? 0 : texts.length - max;
+  return more > 0
+    ? `${texts.slice(0, max).join("")}  and ${more.toLocaleString("en")} more ${what}, which -o wide shows\n`
+    : texts.join("");
+}
+
+function namesText(names: readonly string[], { max, width }: { max: number; width: number }): string {
+  return listNames(names, 0, width === Infinity ? Infinity : max);
+}
+
+function headlines({ kubernetes, fleet, signalman: { state, namespace } }: Diagnosis): readonly string[] {
+  const support = (name: string, { version, isSupported }: Version) =>
+    version === null
+      ? `${name}'s version is not known.`
+      : `${name} ${version} is ${isSupported === true ? "" : "not "}supported.`;
+  const states = {
+    running: `Signalman runs in the namespace ${namespace}.`,
+    stopped: "Signalman does not run.",
+    notInstalled: "Signalman is not installed.",
+    notChecked: "",
+  };
+  return [states[state], `${support("Kubernetes", kubernetes)} ${support("Fleet", fleet)}`].filter(Boolean);
+}
+
+const severityWords = { error: "ERROR", warning: "WARNING", notChecked: "NOT CHECKED" } as const;
+
+function findingText({ severity, code, message, commands }: Finding, width: number): string {
+  const head = severity === "notChecked" ? `${severityWords[severity]}: ` : `${severityWords[severity]} [${code}] `;
+  return line(head + message, width) + commands.map((it) => `    ${it}\n`).join("");
+}
+
+function workspaceText({ namespace, clusters, appsApart, gitRepos, apps }: Workspace, width: number): string {
+  const rowsOf = <Item extends StageAndWhy>(items: readonly Item[], nameOf: (item: Item) => string, prefix: string) =>
+    [...Map.groupBy(items, (it) => JSON.stringify([it.stage, it.isProduction, it.why])).values()].flatMap((same) =>
+      same.slice(0, 1).map(({ stage, isProduction, why }) => {
+        const names = namesText(same.map(nameOf), { max: shownMax.names, width });
+        return [stage || "(none)", isProduction ? "yes" : "no", why, prefix + names];
+      }),
+    );
+  const rows = [...rowsOf(clusters, (it) => it.displayName, ""), ...rowsOf(appsApart, (it) => it.app, "the app ")];
+  const [header = "", ...lines] = aligned([["STAGE", "PRODUCTION", "WHY", "CLUSTERS"], ...rows]);
+  // A count of 0 is left out, because the user may only lack the right to see them.
+  const counts = Object.entries({ cluster: clusters, GitRepo: gitRepos, app: apps }).flatMap(([what, { length }]) =>
+    length === 0 ? [] : counted(length, what),
+  );
+  const named = apps.length === 0 ? "" : `: ${namesText(apps, { max: shownMax.apps, width })}`;
+  const table = lines.length === 0 ? "" : header + firstOf(lines, { max: shownMax.stages, what: "stages", width });
+  return line(`Workspace ${namespace} has ${counts.join(", ")}${named}`, width) + table;
+}
+
+/** Indented lines with the cells below each other. */
+function aligned(rows: readonly (readonly string[])[]): readonly string[] {
+  const printable = rows.map((cells) => cells.map((it) => oneLine(it)));
+  const widths = (printable[0] ?? []).map((_, index) =>
+    printable.reduce((max, it) => Math.max(max, widthOf(it[index] ?? "")), 0),
+  );
+  const padded = (cell: string, index: number) => cell + " ".repeat((widths[index] ?? 0) - widthOf(cell));
+  return printable.map((cells) => `  ${cells.map(padded).join("  ").trimEnd()}\n`);
+}
+
+function troublesText({ troubles, silentClusters, workspaces }: Diagnosis, { width, remedies }: Showing): string {
+  const silent = silentClusters.length === 0 ? "" : line(`Clusters ${silentText(silentClusters)}`, width);
+  if (troubles === null || workspaces.every((it) => it.apps.length === 0)) return silent;
+  const [first] = troubles;
+  if (first === undefined) return `No app is in trouble now.\n${silent}`;
+  const groups = Map.groupBy(troubles, (it) => JSON.stringify([it.app, it.kind, it.isProduction]));
+  const lines = [...groups.values()].flatMap((same) =>
+    same.slice(0, 1).map(({ app, kind, isProduction }) => {
+      const clusters = namesText([...new Set(same.flatMap((it) => it.clusters))].sort(), { max: shownMax.names, width });
+      return indented(
+        `${app}: ${troubleWords[kind]}${clusters === "" ? "" : ` on ${clusters}`}${isProduction ? " (production)" : ""}`,
+        width,
+      );
+    }),
+  );
+  const why = remedies.signalman(`explain ${first.gitRepo}`);
+  return `In trouble now (for the cause: ${why})\n${firstOf(lines, { max: shownMax.troubles, what: "troubles", width })}${silent}`;
+}
+
+function hostsText({ gitHosts }: Diagnosis, width: number): string {
+  const hosts = gitHosts.map(({ host, gitRepos }) => `${host} (${counted(gitRepos.length, "GitRepo")})`);
+  return hosts.length === 0 ? "" : line(`Git hosts: ${namesText(hosts, { max: shownMax.hosts, width })}`, width);
+}
+
+function valuesText({ helmValues }: Diagnosis, width: number): string {
+  if (helmValues === null) return "";
+  if (helmValues.length === 0) return "This fleet needs no other Helm values than those of the README's install.\n";
+  const parts = helmValues.map(
+    ({ values, why }) =>
+      indented(why, width) +
+      helmFlags(values)
+        .map((it) => `    ${it}\n`)
+        .join(""),
+  );
+  return `Add these Helm values to the README's install.\n${parts.join("")}`;
+}
+
+function resultOf({ findings, signalman }: Diagnosis): string {
+  const [errors = 0, warnings = 0, unchecked = 0] = severities.map(
+    (it) => findings.filter(({ severity }) => severity === it).length,
+  );
+  const counts = `${counted(errors, "error")}, ${counted(warnings, "warning")}${unchecked === 0 ? "" : `, ${unchecked} not checked`}.`;
+  const inGit =
+    signalman.isFromGit && errors + warnings > 0 ? " Fleet installs Signalman, so change its Helm values in git." : "";
+  if (errors > 0) return `${counts} Something cannot arrive.${inGit}`;
+  if (unchecked > 0) return `${counts} Whether all can arrive is not known.${inGit}`;
+  if (signalman.state === "notInstalled") return `${counts} Nothing stands against the install.`;
+  return `${counts} Nothing in the cluster stops a message. No receiver was tried.${inGit}`;
+}

@@ -1,0 +1,185 @@
+import { formatDuration } from "../../core/fields/duration.ts";
+import { limits } from "../../core/limits.ts";
+import { usesIn } from "../../core/active-rules/preflight/uses.ts";
+import { type Install, readInstall } from "../../kubernetes/install/read-install.ts";
+import { type UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
+import { type Finding, notChecked, severities } from "./finding.ts";
+import { type GitHost, gitHostsOf } from "./git-hosts.ts";
+import { type NeededValues, neededValues } from "./helm-values.ts";
+import { hostFindings } from "./host-findings.ts";
+import { notificationFindings } from "./notification-findings.ts";
+import { pagerFindings } from "./pager-findings.ts";
+import { type ReadFleet, type ReadKind, readFleet } from "./read-fleet.ts";
+import type { Remedies } from "./remedies.ts";
+import { type Running, checkRunning, hasCrds, readLeases } from "./running.ts";
+import { secretFindings } from "./secret-findings.ts";
+import { stuckFindings } from "./stuck-findings.ts";
+import { type Survey, survey as surveyFleet } from "./survey.ts";
+import { type AppTrouble, silentClustersOf, troublesOf } from "./troubles.ts";
+import { unreportedFindings } from "./unreported.ts";
+import { type Versions, readVersions } from "./versions.ts";
+import { type Workspace, productionByDefault, workspacesOf } from "./workspaces.ts";
+import { capitalised } from "../../core/text/letter-case.ts";
+
+/** All that `doctor` shows. It has no secret, and no text of Fleet's errors. */
+export interface Diagnosis extends Pick<Versions, "kubernetes" | "fleet"> {
+  readonly signalman: Pick<Running, "state" | "namespace"> & { readonly isFromGit: boolean };
+  /** Errors come first, and among them a cause before its effects. */
+  readonly findings: readonly Finding[];
+  readonly workspaces: readonly Workspace[];
+  /** null if the user may not read what shows them. */
+  readonly troubles: readonly AppTrouble[] | null;
+  readonly silentClusters: ReturnType<typeof silentClustersOf>;
+  readonly gitHosts: readonly GitHost[];
+  /** null after the install. What it lacks is a finding then. */
+  readonly helmValues: readonly NeededValues[] | null;
+}
+
+interface Examining {
+  readonly reader: UserReader;
+  readonly remedies: Remedies;
+  /** The only namespace to show; "" for all. */
+  readonly namespace: string;
+  readonly now: () => number;
+  readonly onProgress: (count: number) => void;
+}
+
+/** Throws KubernetesError if the cluster fails, but not if it refuses the user. */
+export async function examine({ reader, remedies, namespace, now, onProgress }: Examining): Promise<Diagnosis> {
+  const [versions, { found, install, leases, hasOwnKinds, ownIntervalMs }] = await Promise.all([
+    readVersions(reader),
+    readSignalman(reader),
+  ]);
+  // The fleet may take longer to read than a Lease lasts.
+  const leasesMs = now();
+  const checkinIntervalMs = ownIntervalMs ?? versions.fleet.checkinIntervalMs ?? limits.checkinIntervalDefaultMs;
+  const ownNamespace = namespace || reader.client.namespace || "default";
+  const fleet = await readFleet(reader, { namespace: ownNamespace, checkinIntervalMs, hasOwnKinds, onProgress });
+  const hasNotifications = fleet.notifications.length > 0;
+  const running = await checkRunning({ reader, remedies, install: found, leases, hasOwnKinds, hasNotifications, now: leasesMs });
+  const survey = surveyFleet(fleet, { install, namespace, now: now() });
+  const gitRepos = survey.gitRepos.map((it) => it.view.gitRepo);
+  const isInstalled = running.state !== "notInstalled";
+  const findings = [
+    ...versions.findings,
+    ...running.findings,
+    ...(isInstalled && hasOwnKinds ? await installFindings({ survey, fleet, reader, remedies, install, running }) : []),
+    ...(isInstalled
+      ? intervalFindings({ ownMs: ownIntervalMs, fleetMs: versions.fleet.checkinIntervalMs }, { install, remedies })
+      : []),
+    ...productionByDefault(survey, remedies),
+    ...(found === forbidden ? [notChecked("Signalman's settings, grants and permissions", "list Deployments")] : []),
+    ...unreadFindings(fleet, namespace === "" ? ownNamespace : ""),
+  ];
+  return {
+    kubernetes: versions.kubernetes,
+    fleet: versions.fleet,
+    signalman: { state: running.state, namespace: running.namespace, isFromGit: install?.isFromGit ?? false },
+    findings: findings.sort((one, other) => severities.indexOf(one.severity) - severities.indexOf(other.severity)),
+    workspaces: workspacesOf(survey),
+    troubles: hasRead(fleet, ofVerdicts) ? troublesOf(survey) : null,
+    silentClusters: silentClustersOf(survey),
+    gitHosts: gitHostsOf(gitRepos),
+    helmValues: isInstalled ? null : neededValues(gitRepos, versions.fleet.checkinIntervalMs),
+  };
+}
+
+async function readSignalman(reader: UserReader) {
+  const [seen, hasOwnKinds] = await Promise.all([readInstall(reader), hasCrds(reader)]);
+  // Without its CRDs Signalman cannot work, so a user who may not look for it has missed nothing.
+  const found = seen === forbidden && !hasOwnKinds ? null : seen;
+  const install = found === forbidden ? null : found;
+  const leases = hasOwnKinds || install !== null ? await readLeases(reader, install?.namespace) : [];
+  const ofLease = leases === forbidden ? undefined : leases.find((it) => it.isHeld)?.checkinIntervalMs;
+  return {
+    found,
+    install,
+    leases,
+    hasOwnKinds,
+    ownIntervalMs: install?.settings.agentCheckinIntervalMs ?? ofLease ?? null,
+  } as const;
+}
+
+/** The kinds without which a verdict, or a rule, would be a guess. */
+const ofVerdicts: readonly ReadKind[] = ["GitRepo", "Job", "Bundle", "BundleDeployment", "Cluster", "ClusterGroup"];
+const ofRules: readonly ReadKind[] = ["GitRepo", "Notification", "ClusterNotification"];
+
+function hasRead({ unread }: ReadFleet, kinds: readonly ReadKind[]): boolean {
+  return kinds.every((it) => !unread.has(it));
+}
+
+interface Installed extends Pick<Examining, "reader" | "remedies"> {
+  readonly survey: Survey;
+  readonly fleet: ReadFleet;
+  readonly install: Install | null;
+  readonly running: Running;
+}
+
+async function installFindings(sources: Installed): Promise<readonly Finding[]> {
+  const { survey, fleet, remedies, running } = sources;
+  const { state, isShown } = survey;
+  const uses = usesIn(state).filter(({ gitRepo, shownBy }) =>
+    gitRepo === null ? shownBy.some((it) => it.namespace === "" || isShown(it.namespace)) : isShown(gitRepo.namespace),
+  );
+  const hasRules = hasRead(fleet, ofRules);
+  const isComplete = hasRules && hasRead(fleet, ofVerdicts) && !fleet.isNarrowed;
+  const causes = [
+    ...hostFindings(uses, sources),
+    ...(await secretFindings(uses, { ...sources, clusters: [...state.inventory.clusters()] })),
+    ...(hasRules ? unreportedFindings(sources) : []),
+  ];
+  const stuck = stuckFindings(survey, remedies);
+  const mayRun = running.state !== "stopped";
+  return [
+    ...causes,
+    ...notificationFindings({ ...sources, objects: fleet.notifications, mayRun, isComplete, found: [...causes, ...stuck] }),
+    ...stuck,
+    ...(hasRules && hasRead(fleet, ofVerdicts) ? pagerFindings(survey, sources) : []),
+  ];
+}
+
+function intervalFindings(
+  { ownMs, fleetMs }: Record<"ownMs" | "fleetMs", number | null>,
+  { install, remedies }: Pick<Installed, "install" | "remedies">,
+): readonly Finding[] {
+  if (ownMs === null || fleetMs === null || ownMs === fleetMs) return [];
+  const interval = formatDuration(fleetMs);
+  const effect = ownMs > fleetMs ? "a dead cluster is heard late" : "a healthy cluster may be called silent";
+  const message = `Fleet's agents check in every ${interval}, but Signalman expects ${formatDuration(ownMs)}, so ${effect}. Set AGENT_CHECKIN_INTERVAL:`;
+  const setting = { values: { "env.AGENT_CHECKIN_INTERVAL": interval }, variable: `AGENT_CHECKIN_INTERVAL=${interval}` };
+  return [
+    {
+      severity: "warning",
+      code: "CheckinInterval",
+      message,
+      commands: install === null ? [] : [remedies.setting(install, setting)],
+    },
+  ];
+}
+
+/** What is not checked without each kind. */
+const shownBy: Readonly<Record<ReadKind, string>> = {
+  GitRepo: "the GitRepos",
+  HelmOp: "the HelmOps",
+  Cluster: "the stages",
+  ClusterGroup: "the stages",
+  Job: "the health of apps",
+  Bundle: "the health of apps",
+  BundleDeployment: "the health of apps",
+  Notification: "what is reported or paged",
+  ClusterNotification: "what is reported or paged",
+  Delivery: "what is stuck",
+};
+
+/** `ownNamespace` is "" if the reader has asked for no other. */
+function unreadFindings({ unread, isNarrowed }: ReadFleet, ownNamespace: string): readonly Finding[] {
+  const kinds = (Object.keys(shownBy) as ReadKind[]).filter((it) => unread.has(it));
+  const what = [...new Set(kinds.map((it) => shownBy[it]))].join(", ");
+  const remedy = `list their objects. To look at another than ${ownNamespace}, name it with -n`;
+  return [
+    ...(kinds.length === 0
+      ? []
+      : [notChecked(capitalised(what), `list the kinds ${kinds.join(", ")}. If you may in one namespace, name it with -n`)]),
+    ...(isNarrowed && ownNamespace !== "" ? [notChecked("The other namespaces", remedy)] : []),
+  ];
+}

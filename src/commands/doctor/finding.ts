@@ -1,0 +1,47 @@
+import { oneLine } from "../../core/text/one-line.ts";
+
+/**
+ * - error: something cannot arrive.
+ * - warning: it arrives, but probably not as the reader wants.
+ * - notChecked: the reader may not read what would show it.
+ */
+export const severities = ["error", "warning", "notChecked"] as const;
+
+/** The codes that only `doctor` has. It also uses those of Notifications. All are stable; docs/reference/doctor.md explains these. */
+export const doctorCodes = [
+  "CheckinInterval",
+  "MissingPermission",
+  "NoPager",
+  "NoShard",
+  "NotChecked",
+  "NotRunning",
+  "PodsFail",
+  "ProductionByDefault",
+  "Unreported",
+  "UnsupportedVersion",
+] as const;
+
+export interface Finding {
+  readonly severity: (typeof severities)[number];
+  readonly code: string;
+  /** What is wrong, and what to do. It may quote untrusted names, and never quotes a secret. */
+  readonly message: string;
+  /** Lines for a POSIX shell in a clone of Signalman, in the order in which they are run. */
+  readonly commands: readonly string[];
+  /** The Notifications whose conditions would say the same, by `keyOf`. */
+  readonly explains?: readonly string[];
+}
+
+export function notChecked(what: string, lackedRight: string): Finding {
+  return { severity: "notChecked", code: "NotChecked", message: `${what}: you may not ${lackedRight}.`, commands: [] };
+}
+
+/** `1 cluster`, `1,000 clusters`. */
+export function counted(count: number, what: string): string {
+  return `${count.toLocaleString("en")} ${what}${count === 1 ? "" : "s"}`;
+}
+
+/** Untrusted text as one argument for a shell. */
+export function shellWord(text: string): string {
+  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${oneLine(text).replaceAll("'", `'\\''`)}'`;
+}

@@ -1,0 +1,49 @@
+import { siteAtHost } from "../../core/destination/hosts/github-site.ts";
+import { recipeFor } from "../../core/destination/no-account.ts";
+import { sourceKindOf } from "../../core/fleet/helm-op.ts";
+import type { GitRepoRecord } from "../../core/fleet/record.ts";
+import { parseRepository } from "../../core/git/parse-repository.ts";
+import type { Repository } from "../../core/git/relation.ts";
+import type { HelmValues } from "./remedies.ts";
+
+/** A server that GitRepos read from. */
+export interface GitHost {
+  readonly host: string;
+  /** A guess from the address, since the server is not asked; null if the address does not say. */
+  readonly product: string | null;
+  /** The address of its pages, without any credentials. */
+  readonly url: string;
+  /** The chart's values that make it the install's host; null if the product is not known. */
+  readonly values: HelmValues | null;
+  readonly gitRepos: readonly GitRepoRecord[];
+}
+
+/** The hosts, those with the most GitRepos first. A HelmOp has none. */
+export function gitHostsOf(gitRepos: readonly GitRepoRecord[]): readonly GitHost[] {
+  const parsed = gitRepos.flatMap((gitRepo) => {
+    const repository = sourceKindOf(gitRepo.name) === "GitRepo" ? parseRepository(gitRepo.repo) : null;
+    return repository === null ? [] : { gitRepo, repository };
+  });
+  const hosts = [...Map.groupBy(parsed, (it) => it.repository.host)].flatMap(([host, own]): GitHost | [] => {
+    const web = own.map((it) => URL.parse(it.gitRepo.repo)).find((it) => it?.protocol.startsWith("http"));
+    const url = web?.origin ?? `https://${host}`;
+    return own[0] === undefined ? [] : { host, url, ...productOf(own[0].repository, url), gitRepos: own.map((it) => it.gitRepo) };
+  });
+  return hosts.sort((one, other) => other.gitRepos.length - one.gitRepos.length || (one.host < other.host ? -1 : 1));
+}
+
+function productOf(repository: Repository, url: string): Pick<GitHost, "product" | "values"> {
+  const { host } = repository;
+  const recipe = recipeFor(repository);
+  if (recipe !== null) return { product: recipe.title, values: { "github.enabled": false } };
+  if (siteAtHost(host).hosts.has("github.com")) return { product: "GitHub", values: {} };
+  if (/github|(?:^|\.)ghe\./.test(host)) return { product: "GitHub Enterprise", values: { "env.GHE_HOST": new URL(url).host } };
+  if (host.includes("gitlab")) return { product: "GitLab", values: { "gitlab.apiUrl": url } };
+  if (/gitea|forgejo|codeberg/.test(host)) return { product: "Gitea", values: { "gitea.apiUrl": url } };
+  return { product: null, values: null };
+}
+
+/** The sentence for a host whose product is not known. */
+export function unknownHostText({ host, url }: GitHost): string {
+  return `If ${host} is Gitea or GitLab, set gitea.apiUrl or gitlab.apiUrl to ${url}. If it is GitHub Enterprise, set env.GHE_HOST.`;
+}

@@ -1,0 +1,67 @@
+import { type RawObject, listOf, nameOf, objectOf } from "../../core/fleet/raw-value.ts";
+import { cut } from "../../core/text/cut.ts";
+import type { Install, InstalledShard } from "../../kubernetes/install/read-install.ts";
+import { withoutSecrets } from "../../secrets/without-secrets.ts";
+import type { Remedies } from "./remedies.ts";
+
+/** Why a Pod of Signalman will not run by waiting. */
+export interface PodTrouble {
+  readonly kind: "image" | "exit" | "other";
+  readonly pod: string;
+  /** A whole sentence. */
+  readonly text: string;
+}
+
+const imageReasons: ReadonlySet<string> = new Set(["ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName"]);
+const quotedMax = 300;
+
+/** null for a Pod that is ready, is starting or is being deleted. */
+export function troubleOf({ metadata, status }: RawObject): PodTrouble | null {
+  const { name, deletionTimestamp } = objectOf(metadata);
+  if (deletionTimestamp !== undefined) return null;
+  const pod = nameOf(name);
+  const { conditions, containerStatuses } = objectOf(status);
+  const unscheduled = listOf(conditions)
+    .map(objectOf)
+    .find((it) => it["reason"] === "Unschedulable");
+  if (unscheduled !== undefined) return { kind: "other", pod, text: `no node takes it: ${quoted(unscheduled["message"])}` };
+  const { image, state, lastState, ready } =
+    listOf(containerStatuses)
+      .map(objectOf)
+      .find((it) => it["name"] === "signalman") ?? {};
+  const waiting = objectOf(objectOf(state)["waiting"]);
+  const reason = nameOf(waiting["reason"]);
+  if (imageReasons.has(reason)) return { kind: "image", pod, text: `the image ${nameOf(image)} cannot be pulled.` };
+  if (reason === "CreateContainerConfigError") return { kind: "other", pod, text: quoted(waiting["message"]) };
+  const ended = objectOf(objectOf(state)["terminated"] ?? objectOf(lastState)["terminated"]);
+  // It exits with 0 to load new keys.
+  if (ready === true || !ended["exitCode"]) return null;
+  if (ended["reason"] === "OOMKilled")
+    return { kind: "other", pod, text: "it ran out of memory. Raise resources.limits.memory." };
+  return { kind: "exit", pod, text: `it has exited: ${quoted(ended["message"] ?? ended["reason"])}` };
+}
+
+/** The last line of a message from Kubernetes, as a sentence. For an exit, that is the last line of Signalman's own log. */
+function quoted(message: unknown): string {
+  const last = typeof message === "string" ? (message.trim().split("\n").at(-1) ?? "") : "";
+  return `${cut(withoutSecrets(last), quotedMax).replace(/\.$/, "")}.`;
+}
+
+export function podRemedy(
+  { kind, pod }: PodTrouble,
+  { install, shard, remedies }: { install: Install; shard: InstalledShard; remedies: Remedies },
+): { readonly text: string; readonly commands: readonly string[] } {
+  const namespace = `--namespace ${install.namespace}`;
+  if (kind !== "image") {
+    const look = kind === "exit" ? `logs ${pod} ${namespace} --previous` : `describe pod ${pod} ${namespace}`;
+    return { text: "This shows more:", commands: [remedies.kubectl(look)] };
+  }
+  const deployment = `deployment/${shard.deployment} ${namespace}`;
+  if (install.release === "")
+    return {
+      text: "Push it, or put the right image into IMAGE and run:",
+      commands: [remedies.kubectl(`set image ${deployment} signalman="\${IMAGE:?}"`)],
+    };
+  const command = `${remedies.upgrade(install)} --set image.repository="\${IMAGE:?}" --set-string image.tag="\${TAG:?}"`;
+  return { text: "Push it, or put the right repository into IMAGE and the tag into TAG, and run:", commands: [command] };
+}

@@ -1,0 +1,82 @@
+import { SecretValueUsers } from "../../core/fleet/errors/error-source.ts";
+import { project } from "../../core/fleet/project.ts";
+import type { RawObject } from "../../core/fleet/raw-value.ts";
+import type { FleetObjectKind, FleetRecord } from "../../core/fleet/record.ts";
+import type { DeliveryDocument } from "../../core/delivery/stream/delivery-document.ts";
+import { fromDeliveryObject } from "../../kubernetes/delivery-object.ts";
+import { type UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
+import type { KubernetesObject } from "../../kubernetes/kubernetes-object.ts";
+import type { KubernetesResource } from "../../kubernetes/resource-path.ts";
+import { resources } from "../../kubernetes/resources.ts";
+import { kindsWithout } from "../../kubernetes/watch-fleet.ts";
+
+export type ReadKind = FleetObjectKind | "Notification" | "ClusterNotification" | "Delivery";
+
+/** Fleet's objects and Signalman's, as far as the user may read them. */
+export interface ReadFleet {
+  /** The Clusters come first. */
+  readonly records: readonly FleetRecord[];
+  readonly notifications: readonly RawObject[];
+  readonly deliveries: readonly DeliveryDocument[];
+  /** The kinds that the user may not list at all. */
+  readonly unread: ReadonlySet<ReadKind>;
+  /** True if a kind could be listed only in the user's own namespace. */
+  readonly isNarrowed: boolean;
+}
+
+interface Reading {
+  /** Where a kind is listed if the user may not list it in all namespaces. */
+  readonly namespace: string;
+  readonly checkinIntervalMs: number;
+  /** False if the cluster lacks Signalman's CRDs. */
+  readonly hasOwnKinds: boolean;
+  /** Gets the number of objects that were read, after each `progressEvery` of them. */
+  readonly onProgress: (count: number) => void;
+}
+
+/** A usual fleet has fewer objects, and shows no progress. */
+const progressEvery = 5_000;
+
+/** These kinds are not in the namespaces of the GitRepos. */
+const elsewhere: ReadonlySet<ReadKind> = new Set(["BundleDeployment", "ClusterNotification"]);
+
+/** Reads each kind once. Fleet's objects are reduced to records as they arrive. Throws KubernetesError, but not for a refusal. */
+export async function readFleet(
+  reader: UserReader,
+  { namespace, checkinIntervalMs, hasOwnKinds, onProgress }: Reading,
+): Promise<ReadFleet> {
+  const read = { records: [] as FleetRecord[], notifications: [] as RawObject[], deliveries: [] as DeliveryDocument[] };
+  const unread = new Set<ReadKind>();
+  let [count, isNarrowed] = [0, false];
+  const list = async (kind: ReadKind, resource: KubernetesResource, take: (object: RawObject) => unknown) => {
+    if (!hasOwnKinds && resource.group === resources.notifications.group) return;
+    const keeps = (object: RawObject) => {
+      take(object);
+      count += 1;
+      if (count % progressEvery === 0) onProgress(count);
+      return false;
+    };
+    if ((await reader.list(resource, { keeps })) !== forbidden) return;
+    if (elsewhere.has(kind) || (await reader.list(resource, { namespace, keeps })) === forbidden) unread.add(kind);
+    else isNarrowed = true;
+  };
+  const secretValueUsers = new SecretValueUsers();
+  const [first, ...others] = kindsWithout().map(
+    ({ kind, resource }) =>
+      () =>
+        list(kind, resource, (object) => {
+          const record = project(object, { kind, checkinIntervalMs, secretValueUsers });
+          if (record !== null) read.records.push(record);
+        }),
+  );
+  await first?.();
+  await Promise.all([
+    ...others.map((it) => it()),
+    list("Notification", resources.notifications, (it) => read.notifications.push({ ...it, kind: "Notification" })),
+    list("ClusterNotification", resources.clusterNotifications, (it) =>
+      read.notifications.push({ ...it, kind: "ClusterNotification" }),
+    ),
+    list("Delivery", resources.deliveries, (it) => read.deliveries.push(fromDeliveryObject(it as unknown as KubernetesObject))),
+  ]);
+  return { ...read, unread, isNarrowed };
+}

@@ -1,0 +1,154 @@
+import { type RawObject, nameOf, objectOf, timeMsOf } from "../../core/fleet/raw-value.ts";
+import { listNames } from "../../core/message/sentences/names.ts";
+import type { Install, InstalledShard } from "../../kubernetes/install/read-install.ts";
+import { type OrForbidden, type UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
+import { checkinAnnotation, leaseNameOf } from "../../kubernetes/lease-object.ts";
+import { neededRights, rightText } from "../../kubernetes/requirements.ts";
+import { resources } from "../../kubernetes/resources.ts";
+import { duration } from "../explain/duration.ts";
+import { unseenMs } from "../history-writers.ts";
+import { type Finding, notChecked } from "./finding.ts";
+import { podRemedy, troubleOf } from "./pod-trouble.ts";
+import type { Remedies } from "./remedies.ts";
+import { hasStatus } from "../../kubernetes/kubernetes-error.ts";
+
+/** The Lease of one shard. */
+export interface SeenLease {
+  readonly namespace: string;
+  readonly name: string;
+  readonly isHeld: boolean;
+  readonly renewedMs: number;
+  readonly checkinIntervalMs: number | null;
+}
+
+/** Signalman's Leases in all namespaces. A user who may not list them may still get the usual one. */
+export async function readLeases(reader: UserReader, namespace = "signalman"): Promise<OrForbidden<readonly SeenLease[]>> {
+  const keeps = ({ metadata }: RawObject) => /^signalman(?:-shard-.+)?$/.test(nameOf(objectOf(metadata)["name"]));
+  const listed = await reader.list(resources.leases, { keeps });
+  if (listed !== forbidden) return listed.map(seenLease);
+  const usual = await reader.get(resources.leases, { namespace, name: leaseNameOf("") });
+  return usual === forbidden || usual === null ? forbidden : [seenLease(usual)];
+}
+
+function seenLease({ metadata, spec }: RawObject): SeenLease {
+  const { namespace, name, annotations } = objectOf(metadata);
+  return {
+    namespace: nameOf(namespace),
+    name: nameOf(name),
+    isHeld: Boolean(objectOf(spec)["holderIdentity"]),
+    renewedMs: timeMsOf(objectOf(spec)["renewTime"]),
+    checkinIntervalMs: Number(objectOf(annotations)[checkinAnnotation]) || null,
+  };
+}
+
+/** True if the cluster has Signalman's API group. Every user may ask that, while a list would be refused either way. */
+export async function hasCrds({ client, signal }: UserReader): Promise<boolean> {
+  const { group, version } = resources.notifications;
+  return await client.get(`/apis/${group}/${version}`, { signal }).then(
+    () => true,
+    (error: unknown) => !hasStatus(error, 404),
+  );
+}
+
+export interface Running {
+  /** notInstalled: the cluster has neither a Deployment of Signalman, nor a Lease that is held, nor a Notification. */
+  readonly state: "running" | "stopped" | "notInstalled" | "notChecked";
+  /** null if it is not known. */
+  readonly namespace: string | null;
+  readonly findings: readonly Finding[];
+}
+
+interface Sources {
+  readonly reader: UserReader;
+  readonly remedies: Remedies;
+  readonly install: OrForbidden<Install | null>;
+  readonly leases: OrForbidden<readonly SeenLease[]>;
+  readonly hasOwnKinds: boolean;
+  readonly hasNotifications: boolean;
+  readonly now: number;
+}
+
+/** Whether Signalman runs, and why not. */
+export async function checkRunning(sources: Sources): Promise<Running> {
+  const { install, leases, hasNotifications, remedies, now } = sources;
+  const namespace = install === forbidden ? null : (install?.namespace ?? null);
+  if (leases === forbidden)
+    return {
+      state: "notChecked",
+      namespace,
+      findings: [notChecked("Whether Signalman runs", "get its Lease, which the role signalman-lease-reader allows")],
+    };
+  if (install !== null && install !== forbidden) {
+    const ofShards = (
+      await Promise.all(install.shards.map((shard) => shardFindings({ install, shard, leases }, sources)))
+    ).flat();
+    const state = ofShards.some((it) => it.code === "NotRunning") ? "stopped" : "running";
+    // Without its CRDs or its permissions Signalman may not start, so they come first.
+    const lacks = sources.hasOwnKinds ? await rightsFindings(install, remedies) : [withoutCrds(install, remedies)];
+    return { state, namespace, findings: [...lacks, ...ofShards] };
+  }
+  const held = leases.find((it) => it.isHeld && now - it.renewedMs < unseenMs);
+  if (held !== undefined) return { state: "running", namespace: held.namespace, findings: [] };
+  if (!hasNotifications && install === null) return { state: "notInstalled", namespace, findings: [] };
+  const [last] = leases.toSorted((one, other) => other.renewedMs - one.renewedMs);
+  const own = last?.namespace ?? "signalman";
+  const installCommand = `upgrade --install signalman deploy/chart --namespace ${own} --create-namespace --wait`;
+  const finding =
+    install === forbidden
+      ? notRunning(`Signalman does not run${since(last, now)}. Tell the cluster admin.`, [])
+      : notRunning(
+          `Signalman does not run${since(last, now)}, and the cluster has no Deployment of it. Put the repository of your image into IMAGE, and install it:`,
+          [remedies.helm(`${installCommand} --set image.repository="\${IMAGE:?}" --set recommended=byApp`)],
+        );
+  return { state: "stopped", namespace: last?.namespace ?? null, findings: [finding] };
+}
+
+function notRunning(message: string, commands: readonly string[]): Finding {
+  return { severity: "error", code: "NotRunning", message, commands };
+}
+
+function since(lease: SeenLease | undefined, now: number): string {
+  return lease === undefined || lease.renewedMs === 0 ? "" : ` (last seen ${duration(now - lease.renewedMs)} ago)`;
+}
+
+async function shardFindings(
+  { install, shard, leases }: { install: Install; shard: InstalledShard; leases: readonly SeenLease[] },
+  { reader, remedies, now }: Sources,
+): Promise<readonly Finding[]> {
+  const { namespace } = install;
+  const lease = leases.find((it) => it.namespace === namespace && it.name === leaseNameOf(shard.shard));
+  const who = shard.shard === "" ? "Signalman" : `Signalman's shard ${shard.shard}`;
+  const deployment = `deployment/${shard.deployment} --namespace ${namespace}`;
+  const stopped = `${who} does not run${since(lease, now)}`;
+  if (shard.replicas === 0)
+    return [notRunning(`${stopped}: its Deployment is scaled to 0.`, [remedies.kubectl(`scale ${deployment} --replicas 2`)])];
+  // For a moment of each update nobody holds the Lease, and a replica that is ready takes it.
+  const isRunning = lease !== undefined && now - lease.renewedMs < unseenMs && (lease.isHeld || shard.readyReplicas > 0);
+  const pods = await reader.list(resources.pods, { namespace, labelSelector: shard.podSelector });
+  const [trouble] = pods === forbidden ? [] : pods.flatMap((it) => troubleOf(it) ?? []);
+  const logs = remedies.kubectl(`logs ${deployment} --all-pods --tail 20`);
+  if (trouble === undefined)
+    return isRunning ? [] : [notRunning(`${stopped}. If it is not just starting, its log says why:`, [logs])];
+  const remedy = podRemedy(trouble, { install, shard, remedies });
+  if (!isRunning) return [notRunning(`${stopped}: ${trouble.text} ${remedy.text}`, remedy.commands)];
+  const message = `${who} still runs, but a Pod of it does not: ${trouble.text} ${remedy.text}`;
+  return [{ severity: "warning", code: "PodsFail", message, commands: remedy.commands }];
+}
+
+async function rightsFindings(install: Install, remedies: Remedies): Promise<readonly Finding[]> {
+  const needed = neededRights(install.namespace);
+  const answers = await Promise.all(needed.map((it) => install.rights.allows(it)));
+  const lacked = needed.filter((_, index) => answers[index] === false).map(rightText);
+  if (lacked.length === 0)
+    return answers.includes(forbidden) ? [notChecked("Signalman's permissions", "read its roles and their bindings")] : [];
+  const command =
+    install.release === "" ? remedies.kubectl("auth reconcile --filename deploy/signalman.yaml") : remedies.upgrade(install);
+  const message = `Signalman lacks permission to ${listNames(lacked, 0, 2)}. Apply its roles again:`;
+  return [{ severity: "error", code: "MissingPermission", message, commands: [command] }];
+}
+
+function withoutCrds(install: Install, remedies: Remedies): Finding {
+  const command = install.release === "" ? remedies.kubectl("apply --filename deploy/crds/") : remedies.upgrade(install);
+  const message = "The cluster lacks Signalman's CRDs, and so has no Notification either. Install them again:";
+  return { severity: "error", code: "KindMissing", message, commands: [command] };
+}

@@ -1,0 +1,114 @@
+import { sourceKindOf, objectNameOf } from "../../core/fleet/helm-op.ts";
+import type { GitRepoRecord } from "../../core/fleet/record.ts";
+import { listNames } from "../../core/message/sentences/names.ts";
+import { isHistory } from "../../core/notification/resolving/context-conflicts.ts";
+import { grantText } from "../../core/notification/resolving/repository-policy.ts";
+import { isMutedFor } from "../../core/notification/rule.ts";
+import type { CoreState } from "../../core/state/core-state.ts";
+import { keyOf } from "../../core/state/notification-set.ts";
+import type { Install } from "../../kubernetes/install/read-install.ts";
+import { type Finding, counted } from "./finding.ts";
+import { grantsFor } from "./grants.ts";
+import type { Remedies } from "./remedies.ts";
+import { type Survey, fullNameOf } from "./survey.ts";
+
+interface Sources {
+  readonly survey: Survey;
+  readonly remedies: Remedies;
+  readonly install: Install | null;
+}
+
+/** The GitRepos that nothing reports, in one finding for each reason. A history alone tells nobody. */
+export function unreportedFindings(sources: Sources): readonly Finding[] {
+  const { survey, remedies, install } = sources;
+  const { state } = survey;
+  if (state.notifications.known.size === 0) return [noNotification(sources)];
+  const gitRepos = survey.gitRepos.map((it) => it.view.gitRepo);
+  const shards = install && new Set(install.shards.map((it) => it.shard));
+  const { noShard, noGrant, annotated, unselected } = Object.groupBy(gitRepos, (it) =>
+    shards?.has(it.shard) === false ? "noShard" : reasonOf(state, it),
+  );
+  const [first] = unselected ?? [];
+  return [
+    ...(install && noShard ? [withoutShard(noShard, { install, remedies })] : []),
+    ...(install && noGrant ? [withoutGrant(noGrant, { ...sources, install })] : []),
+    ...(annotated ? [mutedByAnnotation(annotated, remedies)] : []),
+    ...(unselected && first
+      ? [
+          unreported(`${listed(unselected)}. No Notification sends anything for that. This says why:`, [
+            remedies.signalman(`explain ${fullNameOf(first)} --notifications`),
+          ]),
+        ]
+      : []),
+  ];
+}
+
+function reasonOf({ notifications }: CoreState, gitRepo: GitRepoRecord): "reported" | "noGrant" | "annotated" | "unselected" {
+  const { rules, problems } = notifications.resolution.rulesOf(gitRepo);
+  if (problems.some((it) => it.problem.code === "RepositoryNotAllowed") && !gitRepo.suspended) return "noGrant";
+  const telling = rules.filter((it) => !isHistory(it) && !it.suspended);
+  if (telling.some((it) => !isMutedFor(it, gitRepo))) return "reported";
+  return telling.length > 0 ? "annotated" : "unselected";
+}
+
+function listed(gitRepos: readonly GitRepoRecord[]): string {
+  return `Nothing reports ${listNames(gitRepos.map(fullNameOf), 0)}`;
+}
+
+function unreported(message: string, commands: readonly string[]): Finding {
+  return { severity: "warning", code: "Unreported", message, commands };
+}
+
+function noNotification({ install, remedies }: Sources): Finding {
+  const isOfHelm = install !== null && install.release !== "";
+  const command = isOfHelm
+    ? remedies.upgrade(install, { "clusterNotification.enabled": true })
+    : remedies.kubectl("apply --filename deploy/example-notification.yaml");
+  const message = "There is no Notification, so nothing is reported. This makes one for statuses and comments:";
+  return { ...unreported(message, [command]), severity: "error" };
+}
+
+function withoutShard(
+  gitRepos: readonly GitRepoRecord[],
+  { install, remedies }: { install: Install; remedies: Remedies },
+): Finding {
+  const lacked = [...new Set(gitRepos.map((it) => it.shard))].sort();
+  const shards = [...install.shards.map((it) => it.shard), ...lacked].filter(Boolean).sort();
+  const found = `${listed(gitRepos)}: Signalman has no Deployment for the shard ${listNames(
+    lacked.map((it) => `"${it}"`),
+    0,
+  )}.`;
+  if (install.release === "")
+    return { severity: "error", code: "NoShard", message: `${found} Add one with SIGNALMAN_SHARD_ID.`, commands: [] };
+  return { severity: "error", code: "NoShard", message: `${found} Add it:`, commands: [remedies.upgrade(install, { shards })] };
+}
+
+function withoutGrant(
+  gitRepos: readonly GitRepoRecord[],
+  { install, remedies, survey }: Sources & { install: Install },
+): Finding {
+  const grants = [...install.settings.repositoryPolicy, ...grantsFor(gitRepos)].map(grantText);
+  const command = remedies.setting(install, {
+    values: { repositoryPolicy: grants },
+    variable: `REPOSITORY_POLICY=${grants.join()}`,
+  });
+  const refused = gitRepos.flatMap((it) => survey.state.notifications.resolution.rulesOf(it).problems);
+  const message =
+    `${counted(gitRepos.length, "GitRepo")} may not write to the repository, for lack of a grant: ${listNames(gitRepos.map(fullNameOf), 0)}. ` +
+    "If each repository really belongs to that namespace, run:";
+  return {
+    severity: "error",
+    code: "RepositoryNotAllowed",
+    message,
+    commands: [command],
+    explains: refused.map((it) => keyOf(it.notification)),
+  };
+}
+
+function mutedByAnnotation(gitRepos: readonly GitRepoRecord[], remedies: Remedies): Finding {
+  const commands = [...Map.groupBy(gitRepos, (it) => it.namespace)].map(([namespace, own]) => {
+    const objects = own.map(({ name }) => `${sourceKindOf(name).toLowerCase()}/${objectNameOf(name)}`).join(" ");
+    return remedies.kubectl(`annotate ${objects} --namespace ${namespace} signalman.dev/suspend-`);
+  });
+  return unreported(`${listed(gitRepos)}, because of the annotation signalman.dev/suspend. To end that, run:`, commands);
+}

@@ -1,0 +1,57 @@
+import { expect, onTestFinished, test } from "vitest";
+import { startWebhookReceiver } from "../../../simulator/faces/webhook-receiver.ts";
+import { createReceiverWorld } from "../../../simulator/world/receiver.ts";
+import { runCommand } from "../../../test/docs/run-command.ts";
+import { type DoctorStage, useDoctorStage } from "../../../test/samples/doctor-stage.ts";
+import { send } from "../send.ts";
+
+const start = useDoctorStage();
+
+const file = `{ apiVersion: signalman.dev/v1alpha1, kind: Notification, metadata: { name: chat }, spec: { destinations: [
+  { name: chat, webhook: { urlSecretRef: { name: chat, key: url } } }] } }`;
+
+/** Sends a trial that arrives, and returns what `send` says after that. */
+async function afterDelivery(stage: DoctorStage, namespace: string, { isLabelled = true, output = "text" } = {}) {
+  const receiver = await startWebhookReceiver(createReceiverWorld({ now: () => 0 }));
+  onTestFinished(() => receiver.close());
+  stage.secret(`${namespace}/chat`, { url: receiver.url }, { isLabelled });
+  const args = ["-", "--event=GitRepoReady", "-n", namespace, "-o", output, "--allow-egress=127.0.0.0/8"];
+  const { exitCode, stdout, stderr } = await runCommand(send, args, file, { KUBECONFIG: stage.kubeconfig });
+  const [result, ...rest] = stderr.split("\n");
+  expect([exitCode, result]).toEqual([0, expect.stringMatching(/was delivered$/)]);
+  return { said: rest.join("\n"), stdout };
+}
+
+test("there is no warning before the install, or if the install can use the Secret", async () => {
+  const stage = await start();
+  expect((await afterDelivery(stage, "fleet-local", { isLabelled: false })).said).toBe("");
+  await stage.install();
+  expect((await afterDelivery(stage, "fleet-default")).said).toBe("");
+});
+
+test("a Secret in a namespace that the install may not read is a warning, with the remedy", async () => {
+  const stage = await start();
+  await stage.install();
+  expect((await afterDelivery(stage, "fleet-local")).said).toMatchInlineSnapshot(`
+    "signalman send: warning: the installed Signalman could not deliver this [SecretMissing]. Signalman may not read the Secret fleet-local/chat, so Notification fleet-local/chat cannot send. Add fleet-local to the chart's value secrets.namespaces:
+        helm upgrade signalman deploy/chart --namespace signalman --reset-then-reuse-values --wait --set-json 'secrets.namespaces=["fleet-default","fleet-local"]'
+    "
+  `);
+  const { stdout } = await afterDelivery(stage, "fleet-local", { output: "json" });
+  expect(JSON.parse(stdout)).toMatchObject({ outcome: "delivered", warnings: [expect.stringContaining("secrets.namespaces")] });
+});
+
+test("a Secret without the label is a warning only if the install asks for the label", async () => {
+  const stage = await start();
+  await stage.install();
+  expect((await afterDelivery(stage, "fleet-default", { isLabelled: false })).said).toContain("kubectl label secret chat");
+  await stage.install({ args: [] });
+  expect((await afterDelivery(stage, "fleet-default", { isLabelled: false })).said).toBe("");
+});
+
+test("a user who may not see the install is told that it was not checked", async () => {
+  const stage = await start();
+  await stage.install();
+  stage.forbid(["deployments"]);
+  expect((await afterDelivery(stage, "fleet-local")).said).toContain("not checked");
+});

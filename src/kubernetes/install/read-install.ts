@@ -1,0 +1,96 @@
+import { ownSite } from "../../core/destination/hosts/github-site.ts";
+import type { Site } from "../../core/destination/host.ts";
+import { type RawObject, listOf, nameOf, numberOf, objectOf } from "../../core/fleet/raw-value.ts";
+import { type Settings, settingsOfRun } from "../../settings/settings.ts";
+import { resources } from "../resources.ts";
+import { AccountRights } from "./account-rights.ts";
+import { readVariables } from "./container-variables.ts";
+import { type OrForbidden, type UserReader, forbidden } from "./user-reader.ts";
+
+/** The chart and the plain manifests give this label to each of their objects. */
+export const installSelector = "app.kubernetes.io/name=signalman";
+
+/** The Deployment of one shard. */
+export interface InstalledShard {
+  /** "" for the GitRepos without a shard. */
+  readonly shard: string;
+  readonly deployment: string;
+  readonly replicas: number;
+  readonly readyReplicas: number;
+  readonly podSelector: string;
+}
+
+/** Signalman as its Deployments describe it, whether or not it runs. It holds no credential. */
+export interface Install {
+  readonly namespace: string;
+  /** "" if Helm does not manage it. */
+  readonly release: string;
+  /** True if Fleet deploys it, and would undo a change by hand. */
+  readonly isFromGit: boolean;
+  readonly serviceAccount: string;
+  readonly shards: readonly InstalledShard[];
+  readonly settings: Pick<Settings, "name" | "requireSecretLabel" | "appMetrics" | "repositoryPolicy" | "agentCheckinIntervalMs">;
+  /** Signalman's own account on GitHub. `secretName` is "" if the Pods expect no Secret. */
+  readonly gitHub: OrForbidden<{ readonly site: Site; readonly hasCredentials: boolean; readonly secretName: string }>;
+  readonly rights: AccountRights;
+}
+
+/** null if no Deployment runs `signalman run`. Signalman may still run outside of the cluster. */
+export async function readInstall(reader: UserReader): Promise<OrForbidden<Install | null>> {
+  const keeps = (it: RawObject) => argsOf(containerOf(it))[0] === "run";
+  const listed = await reader.list(resources.deployments, { labelSelector: installSelector, keeps });
+  if (listed === forbidden) return forbidden;
+  const all = await Promise.all(listed.map((it) => readDeployment(reader, it)));
+  const watchers = all.filter((it) => it.settings.watcher);
+  const main = watchers.find((it) => it.settings.shardId === "") ?? watchers[0];
+  if (main === undefined) return null;
+  const { object, namespace, settings, isComplete } = main;
+  const { annotations, labels } = objectOf(object["metadata"]);
+  const serviceAccount = nameOf(podOf(object)["serviceAccountName"]) || "default";
+  const [source] = listOf(containerOf(object)["envFrom"]);
+  const { name, requireSecretLabel, appMetrics, repositoryPolicy, agentCheckinIntervalMs, appId, gitHubToken } = settings;
+  const secretName = nameOf(objectOf(objectOf(source)["secretRef"])["name"]);
+  return {
+    namespace,
+    release: nameOf(objectOf(annotations)["meta.helm.sh/release-name"]),
+    isFromGit: "objectset.rio.cattle.io/hash" in objectOf(labels),
+    serviceAccount,
+    shards: watchers.filter((it) => it.namespace === namespace).map((it) => shardOf(it.object, it.settings.shardId)),
+    settings: { name, requireSecretLabel, appMetrics, repositoryPolicy, agentCheckinIntervalMs },
+    gitHub: isComplete ? { site: ownSite(settings), hasCredentials: appId !== 0 || gitHubToken !== "", secretName } : forbidden,
+    rights: new AccountRights(reader, { namespace, name: serviceAccount }),
+  };
+}
+
+async function readDeployment(reader: UserReader, object: RawObject) {
+  const namespace = nameOf(objectOf(object["metadata"])["namespace"]);
+  const container = containerOf(object);
+  const { env, isComplete } = await readVariables(reader, container, namespace);
+  return { object, namespace, isComplete, settings: settingsOfRun({ args: argsOf(container).slice(1), env }) };
+}
+
+function shardOf({ metadata, spec, status }: RawObject, shard: string): InstalledShard {
+  const { replicas = 1, selector } = objectOf(spec);
+  const labels = Object.entries(objectOf(objectOf(selector)["matchLabels"]));
+  return {
+    shard,
+    deployment: nameOf(objectOf(metadata)["name"]),
+    replicas: numberOf(replicas),
+    readyReplicas: numberOf(objectOf(status)["readyReplicas"]),
+    podSelector: labels.map(([key, value]) => `${key}=${nameOf(value)}`).join(),
+  };
+}
+
+function podOf({ spec }: RawObject): RawObject {
+  return objectOf(objectOf(objectOf(spec)["template"])["spec"]);
+}
+
+/** A service mesh or a policy may have added other containers. */
+function containerOf(deployment: RawObject): RawObject {
+  const containers = listOf(podOf(deployment)["containers"]).map(objectOf);
+  return containers.find((it) => it["name"] === "signalman") ?? containers[0] ?? {};
+}
+
+function argsOf({ args }: RawObject): readonly string[] {
+  return listOf(args).map(String);
+}

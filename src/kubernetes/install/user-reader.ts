@@ -1,0 +1,58 @@
+import { type RawObject, objectOf } from "../../core/fleet/raw-value.ts";
+import type { KubernetesClient } from "../client.ts";
+import { hasStatus } from "../kubernetes-error.ts";
+import { listEach } from "../list-each.ts";
+import { type KubernetesAddress, type KubernetesResource, resourcePath } from "../resource-path.ts";
+
+/** The answer if the user may not read something. It is never the same as "there is none". */
+export const forbidden = "forbidden";
+export type OrForbidden<Value> = Value | typeof forbidden;
+
+interface Listed {
+  readonly namespace?: string;
+  readonly labelSelector?: string;
+  /** Only the objects that pass are kept. */
+  readonly keeps?: (object: RawObject) => boolean;
+}
+
+/** Reads with a user's own rights, and only by GET. A refusal is an answer. Any other failure throws KubernetesError. */
+export class UserReader {
+  readonly client: KubernetesClient;
+  readonly signal: AbortSignal;
+  readonly #objects = new Map<string, Promise<OrForbidden<RawObject | null>>>();
+
+  constructor(client: KubernetesClient, signal: AbortSignal) {
+    this.client = client;
+    this.signal = signal;
+  }
+
+  /** null if the object or its kind does not exist. Each object is requested once. */
+  get(resource: KubernetesResource, address: KubernetesAddress): Promise<OrForbidden<RawObject | null>> {
+    const path = resourcePath(resource, address);
+    const read = () => this.client.get(path, { signal: this.signal }).then(objectOf, (error: unknown) => answerFor(error, null));
+    const object = this.#objects.get(path) ?? read();
+    this.#objects.set(path, object);
+    return object;
+  }
+
+  /** Empty if the kind does not exist. */
+  async list(
+    resource: KubernetesResource,
+    { keeps = () => true, ...where }: Listed = {},
+  ): Promise<OrForbidden<readonly RawObject[]>> {
+    const kept: RawObject[] = [];
+    const onItem = (item: unknown) => void (keeps(objectOf(item)) && kept.push(objectOf(item)));
+    try {
+      await listEach(this.client, { resource, ...where, onItem }, this.signal);
+      return kept;
+    } catch (error) {
+      return answerFor(error, []);
+    }
+  }
+}
+
+function answerFor<Absent>(error: unknown, absent: Absent): OrForbidden<Absent> {
+  if (hasStatus(error, 403)) return forbidden;
+  if (hasStatus(error, 404)) return absent;
+  throw error;
+}

@@ -1,0 +1,17 @@
+import { sourceSelectorOf } from "../core/fleet/helm-op.ts";
+import type { FleetObjectKind } from "../core/fleet/record.ts";
+
+/**
+ * Where to list a kind for the GitRepos of one namespace, or for the one with `name`. The namespace "" narrows nothing.
+ * BundleDeployments are in their clusters' namespaces, and a cluster may be in any namespace (BundleNamespaceMapping).
+ */
+export function narrowed(
+  kind: FleetObjectKind,
+  { namespace, name }: { readonly namespace: string; readonly name?: string },
+): { readonly namespace?: string; readonly labelSelector?: string } {
+  if (namespace === "" || kind === "Cluster" || kind === "ClusterGroup") return {};
+  const ofSource = name === undefined ? [] : [sourceSelectorOf(name)];
+  if (kind === "BundleDeployment")
+    return { labelSelector: [...ofSource, `fleet.cattle.io/bundle-namespace=${namespace}`].join() };
+  return { namespace, ...(kind === "Bundle" && name !== undefined && { labelSelector: sourceSelectorOf(name) }) };
+}

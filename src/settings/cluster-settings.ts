@@ -1,0 +1,51 @@
+import type { Setting } from "./setting.ts";
+import { parseName } from "./setting-values.ts";
+import type { Subcommand } from "./subcommands.ts";
+
+/** The subcommands that show the GitRepos of one namespace, or of all. */
+const listing: readonly Subcommand[] = ["doctor", "status", "history", "board"];
+/** The subcommands for which a namespace is that of GitRepos. For the other two, it is Signalman's own. */
+const ofGitRepos: readonly Subcommand[] = ["render", "send", "explain", "record", ...listing];
+const all: readonly Subcommand[] = ["run", "setup", ...ofGitRepos];
+
+/** The part of `settingsTable` that chooses a cluster and a namespace. Its flags are spelled as in kubectl. */
+export const clusterSettings = {
+  kubeconfig: {
+    flag: "kubeconfig",
+    variable: "KUBECONFIG",
+    placeholder: "FILE",
+    usedBy: all,
+    description: "Kubeconfig of the management cluster. Default: the Pod's own service account, else ~/.kube/config.",
+  },
+  kubeContext: {
+    flag: "context",
+    placeholder: "NAME",
+    usedBy: all,
+    description: "Context of the kubeconfig. Default: the current one.",
+  },
+  namespace: {
+    flag: "namespace",
+    short: "n",
+    variable: "SIGNALMAN_NAMESPACE",
+    placeholder: "NAME",
+    parse: parseName({ max: 63 }),
+    usedBy: ["run", "setup"],
+    description: "Namespace of the Lease (run) or of the Secret (setup). Default: the Pod's own (run only), else signalman.",
+  },
+  shownNamespace: {
+    flag: "namespace",
+    short: "n",
+    placeholder: "NAME",
+    parse: parseName({ max: 63 }),
+    usedBy: ofGitRepos,
+    description:
+      "Namespace of the GitRepos, and of a Notification whose file names none. Default: that of the context; for doctor and record, all; for a sample, fleet-default.",
+  },
+  allNamespaces: {
+    flag: "all-namespaces",
+    short: "A",
+    fallback: false,
+    usedBy: listing,
+    description: "Shows the GitRepos of all namespaces.",
+  },
+} as const satisfies Readonly<Record<string, Setting>>;
