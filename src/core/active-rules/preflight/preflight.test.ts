@@ -146,6 +146,15 @@ describe("a git host without credentials", () => {
     expect(player.reportOn("/deployments")?.failing).toBeNull();
   });
 
+  test.each([
+    ['gitRepo.repo.contains("github.com")', null],
+    ["production", { code: "NotInstalled" }],
+  ])("with the filter %s, gives %j", (when, failing) => {
+    const status = notified("/status", { destinations: [{ name: "status", when, github: { commitStatus: {} } }] });
+    const player = started(status, ...bareGitRepo("fleet-default/billing", "git@gitlab.example.com:acme/billing.git"));
+    expect(player.report).toMatchObject({ problems: [], failing });
+  });
+
   test("is named for a Gitea token that does not exist, and for a GitRepo on another server", () => {
     const gitea =
       "{ apiUrl: https://gitea.example.com, auth: { tokenSecretRef: { name: gitea, key: token } }, commitStatus: {} }";
