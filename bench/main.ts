@@ -8,6 +8,7 @@ import { aged } from "./figures/aged.ts";
 import { manyBundles, mostBundles } from "./figures/bundles.ts";
 import { burst, largeBurst } from "./figures/burst.ts";
 import { deadReceiver } from "./figures/dead-receiver.ts";
+import { doctor } from "./figures/doctor.ts";
 import { latency } from "./figures/latency.ts";
 import { growth } from "./figures/growth.ts";
 import { history } from "./figures/history.ts";
@@ -42,6 +43,7 @@ const figures: readonly Figure[] = [
   mostBundles,
   trickle,
   scale,
+  doctor,
   growth,
   start,
   simulate,

@@ -134,7 +134,7 @@ export async function withStand<T>(work: (stand: Stand) => Promise<T>): Promise<
   }
 }
 
-function rolloutsOf({ gitRepos, clusters }: Scale, word: string): readonly Rollout[] {
+export function rolloutsOf({ gitRepos, clusters }: Scale, word: string): readonly Rollout[] {
   const names = Array.from({ length: clusters }, (_, index) => `c${index}`);
   return Array.from({ length: gitRepos }, (_, index) => ({
     gitRepo: `repo-${index}`,
@@ -145,7 +145,7 @@ function rolloutsOf({ gitRepos, clusters }: Scale, word: string): readonly Rollo
 }
 
 /** Creates all objects except the BundleDeployments, which the flood server generates. */
-async function prepare({ api: { client }, github, receiver }: Stand, rollouts: readonly Rollout[]): Promise<void> {
+export async function prepare({ api: { client }, github, receiver }: Stand, rollouts: readonly Rollout[]): Promise<void> {
   for (const name of [workspace, "signalman"]) await createNamespace(client, name);
   for (const name of rollouts[0]?.clusters ?? []) await create(client, cluster(name));
   for (const rollout of rollouts) {
