@@ -68,6 +68,7 @@ describe("before the install", () => {
     ["https://github.example.com/a/b", { "env.GHE_HOST": "github.example.com" }],
     ["https://dev.azure.com/a/p/_git/b", { "github.enabled": false }],
     ["https://git.example.com/a/b", {}],
+    ["https://gitlab,image.repository=theirs/a/b", {}],
     ["https://github.com/a/b", {}],
   ])("GitRepos at %s need the values %j", async (repo, helmValues) => {
     const stage = await start("signalman.dev");

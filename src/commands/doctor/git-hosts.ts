@@ -25,9 +25,12 @@ export function gitHostsOf(gitRepos: readonly GitRepoRecord[]): readonly GitHost
     return repository === null ? [] : { gitRepo, repository };
   });
   const hosts = [...Map.groupBy(parsed, (it) => it.repository.host)].flatMap(([host, own]): GitHost | [] => {
+    const ownGitRepos = own.map((it) => it.gitRepo);
+    // A tenant chooses the address. With a comma in it, it would set further values in a command for Helm.
+    if (!/^[a-z0-9.-]+$/.test(host)) return { host, url: "URL", product: null, values: null, gitRepos: ownGitRepos };
     const web = own.map((it) => URL.parse(it.gitRepo.repo)).find((it) => it?.protocol.startsWith("http"));
     const url = web?.origin ?? `https://${host}`;
-    return own[0] === undefined ? [] : { host, url, ...productOf(own[0].repository, url), gitRepos: own.map((it) => it.gitRepo) };
+    return own[0] === undefined ? [] : { host, url, ...productOf(own[0].repository, url), gitRepos: ownGitRepos };
   });
   return hosts.sort((one, other) => other.gitRepos.length - one.gitRepos.length || (one.host < other.host ? -1 : 1));
 }
@@ -37,7 +40,8 @@ function productOf(repository: Repository, url: string): Pick<GitHost, "product"
   const recipe = recipeFor(repository);
   if (recipe !== null) return { product: recipe.title, values: { "github.enabled": false } };
   if (siteAtHost(host).hosts.has("github.com")) return { product: "GitHub", values: {} };
-  if (/github|(?:^|\.)ghe\./.test(host)) return { product: "GitHub Enterprise", values: { "env.GHE_HOST": new URL(url).host } };
+  if (/github|(?:^|\.)ghe\./.test(host))
+    return { product: "GitHub Enterprise", values: { "env.GHE_HOST": URL.parse(url)?.host ?? host } };
   if (host.includes("gitlab")) return { product: "GitLab", values: { "gitlab.apiUrl": url } };
   if (/gitea|forgejo|codeberg/.test(host)) return { product: "Gitea", values: { "gitea.apiUrl": url } };
   return { product: null, values: null };

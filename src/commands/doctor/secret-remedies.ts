@@ -21,10 +21,13 @@ export function secretRemedy(
   const subject = `The Secret ${namespace}/${name}`;
   const label = remedies.kubectl(offerArguments(secret));
   // The shell refuses the command while a variable is unset, so no empty value is stored.
-  const literals = keys.map((it) => `--from-literal=${it}="\${${variableFor(it)}:?}"`).join(" ");
+  const literals = keys.map((it) => `--from-literal=${it}="\${${variableFor(name, it)}:?}"`).join(" ");
   const create = remedies.kubectl(`create secret generic ${name} --namespace ${namespace} ${literals}`);
   const patch = `${create} --dry-run=client --output yaml | ${remedies.kubectl(`patch secret ${name} --namespace ${namespace} --patch-file /dev/stdin`)}`;
-  const put = `Put the value into ${listNames(keys.map(variableFor), 0)}, and run:`;
+  const put = `Put the value into ${listNames(
+    keys.map((it) => variableFor(name, it)),
+    0,
+  )}, and run:`;
   const quoted = listNames(
     keys.map((it) => `"${it}"`),
     0,
@@ -51,10 +54,11 @@ export function secretRemedy(
   }
 }
 
-/** `routingKey` gives SECRET_ROUTING_KEY. The prefix keeps a key such as `username` or `path` from reading a variable of the shell. */
-function variableFor(key: string): string {
-  return `SECRET_${key
-    .replaceAll(/([a-z])([A-Z])/g, "$1_$2")
-    .replaceAll(/\W/g, "_")
-    .toUpperCase()}`;
+/**
+ * `slack` and `url` give SECRET_SLACK_URL. The name keeps one Secret's value from the next. The prefix keeps a variable that the
+ * shell has already, such as GITHUB_TOKEN, from being stored.
+ */
+function variableFor(name: string, key: string): string {
+  const words = `secret_${name}_${key}`.replaceAll(/([a-z])([A-Z])/g, "$1_$2");
+  return words.replaceAll(/\W/g, "_").toUpperCase();
 }
