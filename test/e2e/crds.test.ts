@@ -236,16 +236,18 @@ describe("the CRDs on a real API server", () => {
     },
   );
 
-  test("kubectl get shows whether a Notification is ready, its streams, and when it last sent", async () => {
+  test("kubectl get shows whether a Notification is ready and delivers, its streams, and when it last sent", async () => {
     const path = `${notifications}/shown`;
     const spec = { destinations: [{ name: "status", github: { commitStatus: {} } }] };
     const head = { apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata: { name: "shown" } };
     await client.request("POST", notifications, { body: { ...head, spec } });
     const time = new Date(Date.now() - 3_600_000).toISOString();
     const condition = { type: "Ready", status: "True", reason: "Valid", message: "", lastTransitionTime: time };
-    const status = { conditions: [condition], streams: { total: 12, pending: 1, failing: 0 }, lastSentTime: time, lastError: "" };
+    const conditions = [condition, { ...condition, type: "Delivering", status: "False", reason: "SecretMissing" }];
+    const status = { conditions, streams: { total: 12, pending: 1, failing: 0 }, lastSentTime: time, lastError: "" };
     expect((await client.patch(`${path}/status`, { status })).code).toBe(200);
     expect(await tableOf(path)).toMatchObject({ Name: "shown", Ready: "True", Streams: 12, Pending: 1, "Last sent": "60m" });
+    expect(await tableOf(path)).toMatchObject({ Reason: "Valid", Delivering: "False", Cause: "SecretMissing" });
   });
 
   test("kubectl get deliveries shows Notification, destination, stream counts, last sent time and last error", async () => {

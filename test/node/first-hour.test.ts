@@ -76,7 +76,10 @@ test("it leads on to a Slack message, with a tenant's rights for the Notificatio
   await shell(`kubectl create rolebinding tenant --namespace=${workspace} --clusterrole=signalman-editor --user=tenant`);
   expect(await page.runs("bin/signalman status", { KUBECONFIG: tenant })).toContain("shop");
   await shell(`kubectl delete rolebinding tenant --namespace=${workspace}`);
-  expect(await page.runs("kubectl get", { KUBECONFIG: tenant })).toMatch(/^delivery.* slack /m);
+  expect(await page.runs("bin/signalman doctor")).toContain("0 errors");
+  expect(await refusal(`KUBECONFIG=${tenant} bin/signalman doctor -n ${workspace}`)).toContain(
+    "Whether all can arrive is not known",
+  );
   page.isDone();
 });
 

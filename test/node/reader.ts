@@ -24,24 +24,7 @@ export class Reader {
   async runs(subject: string, env: Readonly<Record<string, string>> = {}): Promise<string> {
     const block = this.#blocks.shift() ?? "";
     expect(block, `the next command of ${this.#section}`).toContain(subject);
-    const path = [join(import.meta.dirname, "bin"), process.env["PATH"]].join(":");
-    const child = spawn("bash", ["-euo", "pipefail", "-c", block], {
-      cwd: this.folder,
-      timeout: commandMs,
-      env: { ...process.env, ...this.#env, ...env, PATH: path },
-    });
-    let printed = "";
-    let page = "";
-    const take = (text: Buffer) => {
-      printed += String(text);
-      const [, url = ""] = /^Open (\S+) in a browser/m.exec(printed) ?? [];
-      if (url !== "" && page === "") void followManifest((page = url));
-    };
-    child.stdout.on("data", take);
-    child.stderr.on("data", take);
-    const [code] = (await once(child, "close")) as [number | null];
-    expect(code, `${block}\n${printed}`).toBe(0);
-    return printed;
+    return await runTyped(block, { folder: this.folder, env: { ...this.#env, ...env } });
   }
 
   /** Passes over the next block, which must contain `subject`. It is for a command that needs no cluster and has its own tests. */
@@ -53,6 +36,31 @@ export class Reader {
   isDone(): void {
     expect(this.#blocks, `commands of ${this.#section} that no test runs`).toEqual([]);
   }
+}
+
+/** Runs commands as a person types them, and opens a page that one of them prints. Returns their output. */
+export async function runTyped(
+  block: string,
+  { folder = root, env }: { folder?: string; env: Readonly<Record<string, string>> },
+): Promise<string> {
+  const path = [join(import.meta.dirname, "bin"), process.env["PATH"]].join(":");
+  const child = spawn("bash", ["-euo", "pipefail", "-c", block], {
+    cwd: folder,
+    timeout: commandMs,
+    env: { ...process.env, ...env, PATH: path },
+  });
+  let printed = "";
+  let page = "";
+  const take = (text: Buffer) => {
+    printed += String(text);
+    const [, url = ""] = /^Open (\S+) in a browser/m.exec(printed) ?? [];
+    if (url !== "" && page === "") void followManifest((page = url));
+  };
+  child.stdout.on("data", take);
+  child.stderr.on("data", take);
+  const [code] = (await once(child, "close")) as [number | null];
+  expect(code, `${block}\n${printed}`).toBe(0);
+  return printed;
 }
 
 function commandsBelow(file: string, heading: string): string[] {
