@@ -195,3 +195,15 @@ export function addUsualFleet(stage: DoctorStage): DoctorStage {
   stage.app("search", { berlin: "ready", lisbon: "applied" });
   return stage;
 }
+
+/** The usual fleet, with the README's install. */
+export async function withInstall(stage: DoctorStage): Promise<DoctorStage> {
+  await addUsualFleet(stage).install();
+  return stage;
+}
+
+/** The guide's pager, with this filter. */
+export function pagerSpec(when = "production"): string {
+  const webhook = "{ preset: pagerduty, auth: { body: { secretRef: { name: pagerduty, key: routingKey } } } }";
+  return `destinations: [{ name: pager, when: '${when}', webhook: ${webhook} }]`;
+}

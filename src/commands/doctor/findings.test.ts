@@ -1,21 +1,13 @@
 import { readFile } from "node:fs/promises";
 import { describe, expect, test } from "vitest";
-import { type DoctorStage, addUsualFleet, useDoctorStage } from "../../../test/samples/doctor-stage.ts";
+import { type DoctorStage, addUsualFleet, pagerSpec, useDoctorStage, withInstall } from "../../../test/samples/doctor-stage.ts";
 import { doctorCodes } from "./finding.ts";
 import { LookingAhead, deployedShop, labelledCluster, notified } from "../../../test/samples/looking-ahead.ts";
 
 const start = useDoctorStage();
 
-async function installed(): Promise<DoctorStage> {
-  const stage = addUsualFleet(await start());
-  await stage.install();
-  return stage;
-}
-
-const pager = (when = "production") =>
-  `destinations: [{ name: pager, when: '${when}', webhook: { preset: pagerduty, auth: { body: { secretRef: { name: pagerduty, key: routingKey } } } } }]`;
 const withPager = (change: (stage: DoctorStage) => unknown) => (stage: DoctorStage) => {
-  stage.notification("fleet-default/pager", pager());
+  stage.notification("fleet-default/pager", pagerSpec());
   return change(stage);
 };
 const pod = (status: object) => (stage: DoctorStage) =>
@@ -125,7 +117,7 @@ const breakages: readonly (readonly [string, (stage: DoctorStage) => unknown, st
     "a Secret out of reach",
     (it) => [
       it.gitRepo("fleet-local/b", "https://github.com/acme/b"),
-      it.notification("fleet-local/pager", pager()),
+      it.notification("fleet-local/pager", pagerSpec()),
       it.secret("fleet-local/pagerduty", { routingKey: "k" }),
     ],
     "error SecretMissing",
@@ -202,7 +194,7 @@ const breakages: readonly (readonly [string, (stage: DoctorStage) => unknown, st
 ];
 
 test.each(breakages)("%s", async (...[, breakIt, kind, said, command]) => {
-  const stage = await installed();
+  const stage = await withInstall(await start());
   await breakIt(stage);
   const { exitCode, findings } = await stage.findings();
   expect(findings.map((it) => `${it.severity} ${it.code}`)).toEqual([kind]);
@@ -223,17 +215,17 @@ describe("a Notification's conditions", () => {
   });
 
   test("are not repeated where a finding has the remedy", async () => {
-    const stage = await installed();
-    stage.notification("fleet-default/pager", pager(), status("SecretMissing"));
+    const stage = await withInstall(await start());
+    stage.notification("fleet-default/pager", pagerSpec(), status("SecretMissing"));
     expect((await stage.findings()).findings.map((it) => it.commands[0])).toEqual([expect.stringContaining("create secret")]);
     stage.secret("fleet-default/pagerduty", { routingKey: "k" });
     expect((await stage.findings()).findings.map((it) => it.message)).toEqual(["Notification fleet-default/pager: It fails."]);
   });
 
   test("are not believed while Signalman is stopped, which is said first", async () => {
-    const stage = await installed();
+    const stage = await withInstall(await start());
     await stage.install({ replicas: 0 });
-    stage.notification("fleet-default/pager", pager(), status("Unauthorized"));
+    stage.notification("fleet-default/pager", pagerSpec(), status("Unauthorized"));
     expect((await stage.findings()).findings.map((it) => it.code)).toEqual(["NotRunning", "SecretMissing"]);
   });
 
@@ -257,7 +249,7 @@ test("reports that are stuck are one finding, in place of the condition", async 
   player.restart(notified("fleet-default/hook", hook), ...labelledCluster("c0", {}), ...deployedShop("one"));
   player.pass(60_000);
   player.pass(600_000, ...deployedShop("two"));
-  const stage = await installed();
+  const stage = await withInstall(await start());
   const conditions = [{ type: "Delivering", status: "False", reason: "Retrying", message: "example.com answered 503" }];
   stage.notification("fleet-default/hook", hook, { observedGeneration: 1, conditions });
   for (const { namespace, name, spec } of player.documents.values())
@@ -271,13 +263,13 @@ test("reports that are stuck are one finding, in place of the condition", async 
 });
 
 test("nobody holds the Lease for a moment of each update, and that is no fault", async () => {
-  const stage = await installed();
+  const stage = await withInstall(await start());
   stage.lease("");
   expect(await stage.findings()).toEqual({ exitCode: 0, findings: [] });
 });
 
 test("many findings of one kind are cut short", async () => {
-  const stage = await installed();
+  const stage = await withInstall(await start());
   for (let index = 0; index < 20; index += 1)
     stage.notification(`fleet-default/a${index}`, `${hook}\ngitRepos: { names: [none] }`);
   const { stdout } = await stage.doctor();
