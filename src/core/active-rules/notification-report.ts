@@ -5,7 +5,7 @@ import { limits } from "../limits.ts";
 import { listNames } from "../message/sentences/names.ts";
 import { type NotificationIdentity, type Problem, authorOf } from "../notification/rule.ts";
 import type { NotificationReport } from "../state/core-effect.ts";
-import type { CoreState } from "../state/core-state.ts";
+import type { CoreState, ForeseenFailure } from "../state/core-state.ts";
 import { type KnownNotification, keyOf } from "../state/notification-set.ts";
 import { cut } from "../text/cut.ts";
 import { shownBy } from "./problem-owners.ts";
@@ -17,7 +17,7 @@ interface Reported {
   readonly shown: readonly StreamState[];
   readonly counted: readonly StreamState[];
   /** What would make its next message fail. */
-  readonly foreseen: NotificationReport["failing"];
+  readonly foreseen: ForeseenFailure | null;
   /** The warnings about a selector or a target that matches nothing. */
   readonly unmatched: readonly Problem[];
 }
@@ -78,9 +78,10 @@ function failingOf(state: CoreState, { failing, news, foreseen }: Failing): Noti
     const place = ` (${subjectOf(state, stream)}, destination "${stream.identity.destination}")`;
     return cut(reason, limits.conditionMessageMax - place.length) + place;
   };
-  const parked = failing.find((it) => isPending(it) && it.front.phase === "parked");
+  // A message that fails as foreseen is no news. Other words for it would cause a second event.
+  const parked = failing.find((it) => isPending(it) && it.front.phase === "parked" && !foreseen?.reasons.has(it.lastError));
   if (parked !== undefined) return { code: parked.front.parkedFor, message: about(parked, parked.lastError) };
-  if (foreseen !== null) return { ...foreseen, message: cut(foreseen.message, limits.conditionMessageMax) };
+  if (foreseen !== null) return { code: foreseen.code, message: cut(foreseen.message, limits.conditionMessageMax) };
   const undecided = [...failing, ...news].find((it) => it.conditionError !== "");
   if (undecided !== undefined) {
     const message = `The when expression of destination "${undecided.identity.destination}" failed for ${subjectOf(state, undecided)}: ${undecided.conditionError}.`;

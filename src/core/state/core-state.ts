@@ -113,8 +113,13 @@ export interface Preflight {
   faults: ReadonlyMap<string, Foreseen>;
 }
 
+export interface ForeseenFailure extends NonNullable<NotificationReport["failing"]> {
+  /** The errors with which the messages will be parked. */
+  readonly reasons: ReadonlySet<string>;
+}
+
 /** unchecked: a Secret was not read yet, so nobody may say that the Notification delivers. */
-export type Foreseen = NonNullable<NotificationReport["failing"]> | "unchecked";
+export type Foreseen = ForeseenFailure | "unchecked";
 
 /** What core/active-rules/stuck-reports.ts remembers of the reports that wait. */
 interface Waits {

@@ -53,6 +53,21 @@ describe("a Secret that a message would lack", () => {
     expect(player.reads).toHaveLength(11);
   });
 
+  test("keeps its words when a message fails for it, and gives way to another fault", () => {
+    const hook = "{ url: https://example.com, auth: { bearer: { secretRef: { name: hook, key: token } } } }";
+    const failuresWith = (reason: string) => {
+      const player = started(
+        notified("fleet-default/hook", `{ timing: { settle: 0s }, destinations: [{ name: hook, webhook: ${hook} }] }`),
+      );
+      player.outcome = { kind: "park", code: "SecretMissing", reason };
+      player.rest(...labelledCluster("c0", {}), ...deployedShop("one"));
+      player.pass(30_000, ...deployedShop("two"));
+      expect(player.report?.streams.failing).toBe(1);
+      return new Set(player.reports.map((it) => it.failing?.message)).size;
+    };
+    expect([failuresWith("Secret fleet-default/hook does not exist."), failuresWith("another fault")]).toEqual([1, 2]);
+  });
+
   test("is still named while the API server fails, and one that works is not blamed", () => {
     const player = new LookingAhead();
     player.secrets.add("fleet-default/other");

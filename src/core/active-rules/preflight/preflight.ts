@@ -44,7 +44,7 @@ function faultOf(
   if (gap !== null) {
     // Without credentials every GitRepo fails alike, so none is named.
     const named = gap.kind === "otherHost" ? use : { ...use, gitRepo: null };
-    return { code: "NotInstalled", reason: `${gap.reason}.`, use: named };
+    return { code: "NotInstalled", reason: gap.reason, use: named };
   }
   if (need === null) return null;
   const check = secrets.checkOf(need);
@@ -59,8 +59,9 @@ function foreseenOf(all: readonly (Fault | "unchecked")[]): Foreseen {
   const sorted = faults.toSorted((one, other) => Number(other.code === "SecretMissing") - Number(one.code === "SecretMissing"));
   const [first] = sorted;
   if (first === undefined || faults.length < all.length) return "unchecked";
-  const sentences = [...Map.groupBy(sorted, (it) => it.reason)].map(([reason, same]) => `${reason} (${placeOf(same)})`);
-  return { code: first.code, message: sentences.slice(0, limits.problemsMax).join(" ") };
+  const byReason = Map.groupBy(sorted, (it) => it.reason);
+  const sentences = [...byReason].map(([reason, same]) => `${reason} (${placeOf(same)})`);
+  return { code: first.code, message: sentences.slice(0, limits.problemsMax).join(" "), reasons: new Set(byReason.keys()) };
 }
 
 function placeOf(faults: readonly Fault[]): string {
