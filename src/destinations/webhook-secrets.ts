@@ -26,15 +26,25 @@ export async function readWebhookSecrets(
   { urlSecret, auth, signing, tls }: WebhookSecrets,
   secrets: UsableSecrets,
 ): Promise<ReadSecrets> {
-  const reads = [
-    urlSecret && secrets.read(urlSecret, usableUrl, { isTrimmed: true }),
+  const [url, headers, bodyField, sign, identity] = await Promise.allSettled([
+    urlSecret === null ? null : secrets.read(urlSecret, usableUrl, { isTrimmed: true }),
     authHeaders(auth, secrets),
     auth.kind === "body" ? readBodyField(auth.secret, secrets) : null,
-    signing && webhookSigner(signing, secrets),
-    tls && tlsIdentity(tls, secrets),
-  ] as const;
-  await Promise.allSettled(reads.filter((it) => it !== null));
-  return { url: await reads[0], headers: await reads[1], bodyField: await reads[2], sign: await reads[3], tls: await reads[4] };
+    signing === null ? null : webhookSigner(signing, secrets),
+    tls === null ? null : tlsIdentity(tls, secrets),
+  ]);
+  return {
+    url: valueOf(url),
+    headers: valueOf(headers),
+    bodyField: valueOf(bodyField),
+    sign: valueOf(sign),
+    tls: valueOf(identity),
+  };
+}
+
+function valueOf<Value>(result: PromiseSettledResult<Value>): Value {
+  if (result.status === "rejected") throw result.reason;
+  return result.value;
 }
 
 function readBodyField(reference: SecretReference, secrets: UsableSecrets): Promise<string> {
