@@ -29,6 +29,11 @@ async function follow(stages: readonly SimulatedStage[], destinations: (stage: S
   }
 }
 
+/** The Notification comes before its GitRepo here, so at first it is rightly warned that it selects none. */
+function laterEvents(stage: SimulatedStage): readonly string[] {
+  return stage.events("shop").filter((it) => !it.startsWith("Warning NothingSelected"));
+}
+
 test("two named installations keep their pages, streams and comments apart", async () => {
   const stages = await startTwo(["prod", "test"]);
   const [prod, testing] = stages;
@@ -76,7 +81,7 @@ test("two named installations keep their pages, streams and comments apart", asy
       .map((it) => it.split(" · ")[1] ?? "")
       .toSorted(),
   ).toEqual(["prod", "test"]);
-  expect(stages.flatMap((it) => [...it.events("shop"), ...it.warnings("OtherWriter")])).toEqual([]);
+  expect(stages.flatMap((it) => [...laterEvents(it), ...it.warnings("OtherWriter")])).toEqual([]);
 });
 
 test("two unnamed installations that write one context are warned, with the remedy", async () => {
@@ -92,8 +97,8 @@ test("two unnamed installations that write one context are warned, with the reme
     await hasWritten(it, 2);
   }
   await early.commit("shop");
-  await until("it warns", () => early.events("shop").length > 0);
-  expect(early.events("shop")[0]?.replace(/commit \w{7}/, "commit SHA")).toBe(
+  await until("it warns", () => laterEvents(early).length > 0);
+  expect(laterEvents(early)[0]?.replace(/commit \w{7}/, "commit SHA")).toBe(
     `Warning OtherWriter: Something else also writes the status "fleet/fleet-default/shop" of GitRepo fleet-default/shop: it replaced ours on commit SHA. ` +
       `If two installations of Signalman follow this repository, give each its own SIGNALMAN_NAME (the chart's value "name").`,
   );
