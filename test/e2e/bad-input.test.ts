@@ -98,7 +98,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       expect(stage.hooks("turned")).toHaveLength(1);
     });
 
-    test("a missing Secret gives a condition, one event and one log line; after the fix, the message is sent", async () => {
+    test("a missing Secret gives a condition, one event, and a log line for itself and its message; after the fix, the message is sent", async () => {
       await stage.commit("secret");
       const auth = { bearer: { secretRef: { name: "hook", key: "token" } } };
       stage.notify("secret", { destinations: [status, stage.webhook("secret", { auth })] });
@@ -106,6 +106,8 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       await until("it says so", () => stage.condition("secret", "Delivering").startsWith("False SecretMissing"));
       expect(stage.condition("secret", "Delivering")).toContain(`${namespace}/hook`);
       await until("the event is there", () => stage.events("secret").length > 0);
+      await until("a message waits", () => stage.warnings("Notification/fleet-default/secret/").length > 0);
+      expect(stage.warnings("the Notification cannot deliver", `${namespace}/hook`)).toHaveLength(1);
       stage.create(kinds.secret, { metadata: { name: "hook" }, data: { token: Buffer.from("hunter2\n").toString("base64") } });
       const touched = [status, stage.webhook("secret", { auth, timeout: "9s" })];
       stage.patch(kinds.notification, "secret", { spec: { destinations: touched } });
