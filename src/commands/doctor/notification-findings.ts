@@ -64,7 +64,6 @@ export function notificationFindings({ survey, remedies, objects, mayRun, isComp
           ...it,
           message: `${nameOf(identity)}: ${firstLines(withoutSecrets(message))}`,
           commands: [remedies.about(verb, identity)],
-          explains: [key],
         }))
     );
   });

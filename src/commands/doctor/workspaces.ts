@@ -1,6 +1,6 @@
 import { appOfBundle } from "../../core/app/apps-on.ts";
 import type { StageClue } from "../../core/app/cluster-stage.ts";
-import { isProductionWithoutName, stageOf } from "../../core/app/stage.ts";
+import { isProductionWithoutName } from "../../core/app/stage.ts";
 import type { ClusterRecord } from "../../core/fleet/record.ts";
 import { byStageOrder } from "../../core/fleet/stage-words.ts";
 import { listNames } from "../../core/message/sentences/names.ts";
@@ -8,6 +8,7 @@ import type { CoreState } from "../../core/state/core-state.ts";
 import { type Finding, counted } from "./finding.ts";
 import type { Remedies } from "./remedies.ts";
 import type { JudgedGitRepo, Placed, Survey } from "./survey.ts";
+import { stageOfCluster } from "../../core/reports/events/cluster-news.ts";
 
 export interface StageAndWhy {
   /** "" if nothing names it. */
@@ -62,7 +63,7 @@ function stagesIn({ stagings, notifications }: CoreState, namespace: string) {
 function stageAndWhy(state: CoreState, cluster: ClusterRecord): StageAndWhy {
   const stages = stagesIn(state, cluster.namespace);
   const own = stages.of(cluster);
-  const { name: stage, isProduction } = stageOf({ target: "", cluster: own });
+  const { name: stage, isProduction } = stageOfCluster(state, cluster);
   const clue = stages.clueOf(cluster);
   if (clue === null) return { stage, isProduction, why: "nothing names a stage" };
   return { stage, isProduction, why: own.isProduction === undefined ? `${clueText(clue)} is no known stage` : clueText(clue) };
@@ -74,19 +75,16 @@ function clueText(clue: StageClue): string {
 }
 
 function appsApartIn(state: CoreState, { view, placed }: JudgedGitRepo): Workspace["appsApart"] {
-  const found = new Map<string, Workspace["appsApart"][number]>();
-  for (const { deployment, target, stage } of placed) {
+  return placed.flatMap(({ deployment, target, stage }) => {
     const cluster = view.clusterOf(deployment);
-    if (cluster === null) continue;
-    const usual = stageOf({ target: "", cluster: stagesIn(state, cluster.namespace).of(cluster) });
-    if (usual.name === stage.name && usual.isProduction === stage.isProduction) continue;
+    if (cluster === null) return [];
+    const usual = stageOfCluster(state, cluster);
+    if (usual.name === stage.name && usual.isProduction === stage.isProduction) return [];
     const app = appOfBundle(view.gitRepo, deployment.bundleName);
     const ofOthers = stage.name === target ? `target ${target}` : "the targets of its GitRepo or fleet.yaml";
     const why = stage.name === app.stage ? "the app's name, folder or label" : ofOthers;
-    const apart = { app: app.name, stage: stage.name, isProduction: stage.isProduction, why };
-    found.set(JSON.stringify(apart), apart);
-  }
-  return [...found.values()];
+    return { app: app.name, stage: stage.name, isProduction: stage.isProduction, why };
+  });
 }
 
 /** A longer command would fill the screen. */

@@ -84,7 +84,8 @@ function lacksOnlyProof({ waitingFor }: Rollout, { isRemembered }: Pick<Explaine
 }
 
 export function verdict(rollout: Rollout, explained: Explained): string {
-  const [{ phase, waitingFor }, { hasRun }] = [rollout, explained];
+  const { phase, waitingFor } = rollout;
+  const { hasRun } = explained;
   if (phase === "ready") return "deployed";
   if (isUnconfirmed(rollout, explained)) return "ready; cannot be confirmed without Signalman";
   const hasDrifted = waitingFor.length > 0 && waitingFor.every((it) => it.code === "Modified");

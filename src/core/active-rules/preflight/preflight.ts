@@ -20,7 +20,9 @@ interface Fault {
   /** Retrying: the Secret could never be read, because the API server failed. */
   readonly code: (typeof foreseenCodes)[number] | "Retrying";
   readonly reason: string;
-  readonly use: Use;
+  readonly destination: string;
+  /** NAMESPACE/NAME. Absent if every GitRepo fails alike. */
+  readonly gitRepo?: string;
 }
 
 /** Finds the faults of all Notifications, and schedules a check of each Secret that is new. Costs O(the rules of all GitRepos). */
@@ -40,17 +42,18 @@ function faultOf(
   { use, need }: { use: Use; need: SecretNeed | null },
   secrets: SecretChecks,
 ): Fault | "unchecked" | null {
+  const { rule, gitRepo } = use;
+  const { destination } = rule;
   const gap = hostGapOf(state, use);
   if (gap !== null) {
-    // Without credentials every GitRepo fails alike, so none is named.
-    const named = gap.kind === "otherHost" ? use : { ...use, gitRepo: null };
-    return { code: "NotInstalled", reason: gap.reason, use: named };
+    const named = gap.kind === "otherHost" && gitRepo !== null && { gitRepo: `${gitRepo.namespace}/${gitRepo.name}` };
+    return { code: "NotInstalled", reason: gap.reason, destination, ...named };
   }
   if (need === null) return null;
   const check = secrets.checkOf(need);
   if (check === null) return "unchecked";
   if (check.kind === "usable") return null;
-  return { code: check.kind === "unusable" ? "SecretMissing" : "Retrying", reason: check.reason, use: { ...use, gitRepo: null } };
+  return { code: check.kind === "unusable" ? "SecretMissing" : "Retrying", reason: check.reason, destination };
 }
 
 /** One sentence for each reason. A Secret comes first, because it stops the messages of all GitRepos. */
@@ -66,8 +69,8 @@ function foreseenOf(all: readonly (Fault | "unchecked")[]): Foreseen {
 
 function placeOf(faults: readonly Fault[]): string {
   const listed = (names: readonly string[]) => listNames([...new Set(names)].sort(), 0);
-  const gitRepos = listed(faults.flatMap(({ use: { gitRepo } }) => (gitRepo ? `${gitRepo.namespace}/${gitRepo.name}` : [])));
-  const destinations = `destination ${listed(faults.map((it) => `"${it.use.rule.destination}"`))}`;
+  const gitRepos = listed(faults.flatMap((it) => it.gitRepo ?? []));
+  const destinations = `destination ${listed(faults.map((it) => `"${it.destination}"`))}`;
   return gitRepos === "" ? destinations : `GitRepo ${gitRepos}, ${destinations}`;
 }
 
