@@ -31,18 +31,15 @@ async function inAnotherContext(stage: DoctorStage): Promise<Record<string, stri
 }
 
 describe("explain", () => {
-  test.each([
-    ["fleet-default/shop"],
-    ["shop"],
-    ["gitrepo/shop"],
-    ["shop -n fleet-default"],
-    ["-n=fleet-default fleet-default/shop"],
-  ])("%s, before the install, is ready and not confirmed", async (args) => {
-    const env = await inAnotherContext(addUsualFleet(await start("signalman.dev")));
-    const { exitCode, stdout } = await runCommand(explain, [...args.split(" "), "--context=rancher"], "", env);
-    expect(stdout).toContain("\n  ready; cannot be confirmed without Signalman; clusters: 3/3 ready\n");
-    expect(exitCode).toBe(0);
-  });
+  test.each([["fleet-default/shop"], ["shop"], ["shop -n fleet-default"], ["-n=fleet-default fleet-default/shop"]])(
+    "%s, before the install, is ready and not confirmed",
+    async (args) => {
+      const env = await inAnotherContext(addUsualFleet(await start("signalman.dev")));
+      const { exitCode, stdout } = await runCommand(explain, [...args.split(" "), "--context=rancher"], "", env);
+      expect(stdout).toContain("\n  ready; cannot be confirmed without Signalman; clusters: 3/3 ready\n");
+      expect(exitCode).toBe(0);
+    },
+  );
 
   test("a sick GitRepo is no success before the install, and an unconfirmed one is none after it", async () => {
     const stage = addUsualFleet(await start());
@@ -50,6 +47,13 @@ describe("explain", () => {
     expect(await explained("search")).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("not deployed yet") });
     await stage.install();
     expect((await explained("shop")).exitCode).toBe(1);
+  });
+
+  test("a namespace may be called like a kind", async () => {
+    const stage = await start();
+    stage.gitRepo("gitrepos/shop", "https://github.com/acme/shop");
+    const { stdout } = await runCommand(explain, ["gitrepos/shop"], "", { KUBECONFIG: stage.kubeconfig });
+    expect(stdout).toMatch(/^gitrepos\/shop /);
   });
 
   test("two namespaces are refused", async () => {

@@ -1,4 +1,4 @@
-import { parseSourceNameOrBare } from "../core/fleet/helm-op.ts";
+import { parseFullOrBareName } from "../core/fleet/helm-op.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { readSettings } from "../settings/settings.ts";
 import { settingsTable } from "../settings/settings-table.ts";
@@ -54,7 +54,7 @@ function usableVariables({ args, env }: Invocation): { env: Invocation["env"]; w
 
 async function answer(call: Call, whyNoHost: string): Promise<number> {
   const { settings, operands, stdout, say, misuse } = call;
-  const named = parseSourceNameOrBare(operands[0] ?? "");
+  const named = parseFullOrBareName(operands[0] ?? "");
   if (operands.length !== 1 || named === null)
     return misuse("name one GitRepo as NAMESPACE/NAME, or a HelmOp as NAMESPACE/helmop/NAME.");
   const conflict = namespaceConflict(named, settings);

@@ -1,5 +1,5 @@
 import { formatDuration, parseDuration } from "../core/fields/duration.ts";
-import { parseSourceNameOrBare } from "../core/fleet/helm-op.ts";
+import { parseFullOrBareName } from "../core/fleet/helm-op.ts";
 import { parseRepository } from "../core/git/parse-repository.ts";
 import type { RepositoryGrant } from "../core/notification/resolving/repository-policy.ts";
 import { nearest } from "../core/text/suggest.ts";
@@ -69,7 +69,7 @@ export function parseDurationWithin({ minMs, maxMs }: { minMs: number; maxMs: nu
 
 /** `fleet-default/shop`: a GitRepo; `fleet-default/helmop/shop`: a HelmOp. Without a namespace, that is "". */
 export function parseGitRepoName(text: string): { readonly namespace: string; readonly name: string } | null {
-  const named = parseSourceNameOrBare(text);
+  const named = parseFullOrBareName(text);
   if (named !== null) return named;
   throw new Error("is not NAMESPACE/NAME, as in fleet-default/shop, or fleet-default/helmop/shop for a HelmOp.");
 }

@@ -38,6 +38,11 @@ export function parseSourceNameOrBare(text: string): ReturnType<typeof parseSour
   return { namespace: "", name: kind.toLowerCase() === "helmop" ? helmOpRecordName(name) : name };
 }
 
+/** Like `parseSourceNameOrBare`, but the word before a slash is always a namespace, also if it is `gitrepos`. */
+export function parseFullOrBareName(text: string): ReturnType<typeof parseSourceName> {
+  return parseSourceName(text) ?? parseSourceNameOrBare(text);
+}
+
 /** The kind of the record that an object of this kind makes. */
 export function recordKindOf(kind: FleetObjectKind): FleetKind {
   return kind === "HelmOp" ? "GitRepo" : kind;
