@@ -4,7 +4,6 @@ WORKDIR /signalman
 # The demo's simulated GitHub uses a real repository. It needs only the `git` binary, so the package is extracted without Perl.
 RUN apt-get update -qq && apt-get download -qq git && dpkg-deb --extract git_*.deb git
 COPY package.json package-lock.json ./
-COPY libraries/package.json libraries/
 # Install scripts stay off: they would fetch the npm package `node`'s own copy of Node, and the image has one.
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY app.yml tsconfig.json ./

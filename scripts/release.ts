@@ -7,6 +7,7 @@ import { hash } from "node:crypto";
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { parseDocument } from "yaml";
+import manifest from "../package.json" with { type: "json" };
 import { version } from "../src/telemetry/version.ts";
 import { findHelm } from "./generate/helm.ts";
 
@@ -20,9 +21,16 @@ function run(program: string, args: readonly string[], input = ""): void {
   if (status !== 0) fail(`"${[program, ...args].join(" ")}" ended with ${error?.message ?? status}.`);
 }
 
+/** The npm package. Its manifest names no libraries, because they are bundled, and no scripts, because it has no source. */
 function buildPackage(): void {
   run(process.execPath, ["scripts/build.ts"]);
-  run("npm", ["pack", "--ignore-scripts", "--loglevel=warn", "--pack-destination=release"]);
+  const copy = "release/package";
+  for (const path of [...manifest.files, "LICENSE", "README.md"]) cpSync(path, `${copy}/${path}`, { recursive: true });
+  const { name, description, license, bin, type, engines } = manifest;
+  const packed = { name, version, private: true, description, license, bin, type, engines };
+  writeFileSync(`${copy}/package.json`, `${JSON.stringify(packed, null, 2)}\n`);
+  run("npm", ["pack", `./${copy}`, "--loglevel=warn", "--pack-destination=release"]);
+  rmSync(copy, { recursive: true });
   cpSync("dist/signalman.cdx.json", `release/signalman-${version}.cdx.json`);
 }
 

@@ -5,7 +5,6 @@ import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
-import libraries from "../../libraries/package.json" with { type: "json" };
 import manifest from "../../package.json" with { type: "json" };
 import { released } from "./files.ts";
 import { root, typeWell } from "./terminal.ts";
@@ -36,7 +35,7 @@ async function auditedPackages(): Promise<readonly string[]> {
 }
 
 test("the bill has every library in its pinned version", () => {
-  expect(bundled).toEqual(expect.arrayContaining(Object.entries(libraries.dependencies).map((it) => it.join("@"))));
+  expect(bundled).toEqual(expect.arrayContaining(Object.entries(manifest.dependencies).map((it) => it.join("@"))));
 });
 
 test("npm audit --omit=dev asks about every library of the bill, and not about the tools", async () => {

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, type TestContext, test } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
@@ -26,8 +26,6 @@ test.concurrent.for([
   const folder = emptyFolder();
   const surroundings = { folder, path: [oldestNode] };
   await typeWell(["npm", "install", "--prefer-offline", "--no-audit", "--no-fund", source], surroundings);
-  const installed = JSON.parse(readFileSync(join(folder, "node_modules/.package-lock.json"), "utf8")) as { packages: object };
-  expect(Object.keys(installed.packages)).toEqual(["node_modules/signalman"]);
   copyFileSync(join(root, "deploy/example-notification.yaml"), join(folder, "notification.yaml"));
   copyFileSync(join(root, "test/recordings/0.16.1-02-second-commit.jsonl.gz"), join(folder, "fleet.jsonl.gz"));
   const signalman = (...args: string[]) => type(["npx", "--no", "--", "signalman", ...args], surroundings);

@@ -21,6 +21,11 @@ beforeAll(async () => {
   program = join(folder, "node_modules/.bin/signalman");
 });
 
+test("the packed file installs no other package", () => {
+  const installed = JSON.parse(readFileSync(join(program, "../../.package-lock.json"), "utf8")) as { packages: object };
+  expect(Object.keys(installed.packages)).toEqual(["node_modules/signalman"]);
+});
+
 describe("run on the oldest Node", () => {
   /** Starts `run` in a process group of its own. `ended` resolves once no process has its output open, so an orphan delays it. */
   async function started([file, ...words]: readonly [string, ...string[]] = [program]) {
