@@ -18,6 +18,7 @@ resourceSelectors:
   - apiVersion: v1
     kinds: [namespaces]
     resourceNames: ["signalman"]
+  # These are all that the Pods need, and that the chart does not make.
   - apiVersion: v1
     kinds: [secrets]
     namespaces: ["signalman"]

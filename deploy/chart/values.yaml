@@ -147,7 +147,7 @@ board:
       memory: 512Mi
 
 networkPolicy:
-  # Allows inbound GitHub webhooks and metrics requests, and all outbound traffic.
+  # Allows inbound GitHub webhooks and metrics requests, and all outbound traffic, also of the board.
   enabled: false
   # The sources that may scrape metrics, as a NetworkPolicy's `from`. Empty: all sources.
   metricsFrom: []

@@ -74,7 +74,14 @@ spec:
   podSelector:
     matchLabels:
       app.kubernetes.io/name: signalman-board
+  {{- if .Values.networkPolicy.enabled }}
+  # The board needs the API server, whose address differs from cluster to cluster.
+  policyTypes: [Ingress, Egress]
+  egress:
+    - {}
+  {{- else }}
   policyTypes: [Ingress]
+  {{- end }}
   {{- with $board.from }}
   ingress:
     - ports:

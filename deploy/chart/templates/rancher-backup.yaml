@@ -1,4 +1,6 @@
 {{- if (.Values.rancherBackup).enabled }}
+{{- $hostSecret := (include "signalman.otherHost" . | fromJson).secretName | default .Values.github.secretName }}
+{{- $workloadsSecret := or (.Values.workloads).rancherTokenSecretName (.Values.workloads).kubeconfigSecretName }}
 apiVersion: resources.cattle.io/v1
 kind: ResourceSet
 metadata:
@@ -16,10 +18,17 @@ resourceSelectors:
   - apiVersion: v1
     kinds: [namespaces]
     resourceNames: [{{ .Release.Namespace | quote }}]
+  # These are all that the Pods need, and that the chart does not make.
   - apiVersion: v1
     kinds: [secrets]
     namespaces: [{{ .Release.Namespace | quote }}]
-    resourceNames: [{{ (include "signalman.otherHost" . | fromJson).secretName | default .Values.github.secretName | quote }}]
+    resourceNames: {{ concat (list $hostSecret $workloadsSecret) (.Values.image.pullSecrets | default list) | compact | toJson }}
+  {{- with .Values.certificateAuthorities.configMapName }}
+  - apiVersion: v1
+    kinds: [configmaps]
+    namespaces: [{{ $.Release.Namespace | quote }}]
+    resourceNames: [{{ . | quote }}]
+  {{- end }}
   # Rancher's own label for Secrets is not used: its restore fails on a Secret in a namespace that its backup lacks.
   - apiVersion: v1
     kinds: [secrets]

@@ -50,7 +50,6 @@ test("board.url reaches `run`, and one without a scheme is refused", () => {
 
 test.each([
   ["by default", []],
-  ["beside the policy of `run`", ["networkPolicy.enabled=true"]],
   ["if reused values have no board.from", ["board.from=null"]],
 ])("the board is closed %s", (_, set) => {
   const rendered = render({ set: [...enabled, ...set] });
@@ -59,6 +58,15 @@ test.each([
   expect(rendered.get("NetworkPolicy signalman-board")?.["spec"]).toEqual({
     podSelector: { matchLabels: labels },
     policyTypes: ["Ingress"],
+  });
+});
+
+test("networkPolicy.enabled lets the board out where all traffic is denied, and admits nobody", () => {
+  const policy = render({ set: [...enabled, "networkPolicy.enabled=true"] }).get("NetworkPolicy signalman-board");
+  expect(policy?.["spec"]).toEqual({
+    podSelector: { matchLabels: { "app.kubernetes.io/name": "signalman-board" } },
+    policyTypes: ["Ingress", "Egress"],
+    egress: [{}],
   });
 });
 

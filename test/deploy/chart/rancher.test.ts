@@ -36,6 +36,27 @@ test("the ResourceSet follows the namespace and the Secret's name, and stops eve
   );
 });
 
+test.each([
+  ["a kubeconfig", ["workloads.kubeconfigSecretName=clusters"]],
+  ["a token of Rancher", ["workloads.rancherTokenSecretName=clusters", "workloads.rancherUrl=https://rancher.example.com"]],
+])("the ResourceSet has all that the Pods need, with %s", (_, access) => {
+  const needs = [
+    "workloads.workspaces={fleet-default}",
+    "certificateAuthorities.configMapName=authorities",
+    "image.pullSecrets={pull}",
+  ];
+  const objects = render({ namespace: "platform", set: ["rancherBackup.enabled=true", ...needs, ...access] });
+  const within = { apiVersion: "v1", namespaces: ["platform"] };
+  expect(objects.get("ResourceSet signalman")?.["resourceSelectors"]).toEqual(
+    expect.arrayContaining([
+      { ...within, kinds: ["secrets"], resourceNames: ["signalman-github-app", "clusters", "pull"] },
+      { ...within, kinds: ["configmaps"], resourceNames: ["authorities"] },
+    ]),
+  );
+  // A further volume needs a place in the ResourceSet too.
+  expect(podsOf(objects)["volumes"]).toHaveLength(3);
+});
+
 const { questions } = read("questions.yaml") as {
   questions: readonly { variable: string; type: string; options?: readonly string[] }[];
 };
