@@ -51,6 +51,8 @@ test("the trial opens an alert, and resolves it", async () => {
   );
   const page = new Reader(file, "Page for production", { ROUTING_KEY: "0".repeat(32) });
   page.folder = folder;
+  // Rancher gives each cluster this label.
+  await shell(`kubectl label clusters.fleet.cattle.io lisbon -n ${workspace} management.cattle.io/cluster-display-name=lisbon`);
   await page.runs("kubectl label clusters");
   await page.runs("kubectl create secret");
   await page.runs("bin/signalman send");
