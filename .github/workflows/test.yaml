@@ -45,3 +45,17 @@ jobs:
         with:
           name: release
           path: release/
+  # A branch's rules should require only this job. `landing` cannot be required: it has another name when it is skipped.
+  passed:
+    if: always()
+    needs: [check, landing, release]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - name: Fail if a job has failed or was cancelled
+        env:
+          RESULTS: ${{ join(needs.*.result, ' ') }}
+        run: |
+          for result in $RESULTS; do
+            [ "$result" = success ] || [ "$result" = skipped ] || exit 1
+          done

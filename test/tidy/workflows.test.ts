@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -58,6 +59,16 @@ test.each([
 ])("%s.yaml on %s runs %s", (name, event, command) => {
   const jobs = Object.values(jobsOf(`.github/workflows/${name}.yaml`));
   expect(jobs.flatMap((it) => commandsOf(it, event).split("\n"))).toContain(command);
+});
+
+test.each([
+  ["success skipped success", 0],
+  ["skipped failure success", 1],
+  ["success skipped cancelled", 1],
+])("the job that a branch requires always runs, waits for all others, and after %s ends with %d", (results, status) => {
+  const { passed, ...others } = jobsOf(".github/workflows/test.yaml");
+  expect(passed).toMatchObject({ if: "always()", needs: Object.keys(others) });
+  expect(spawnSync("sh", ["-ec", passed!.steps![0]!.run!], { env: { ...process.env, RESULTS: results } }).status).toBe(status);
 });
 
 test("no workflow lets a failure pass", () => {
