@@ -1,8 +1,15 @@
 # Signalman's image: Node, and the bundle that `scripts/build.ts` builds. It needs no node_modules.
-FROM node:24.24.0-slim AS build
+# Every command runs on the builder's own processor, so an image for another one needs no emulation.
+# The defaults are for older builders, which set neither BUILDPLATFORM nor TARGETARCH.
+FROM --platform=${BUILDPLATFORM:-linux/amd64} node:24.24.0-slim AS git
+ARG TARGETARCH
 WORKDIR /signalman
 # The demo's simulated GitHub uses a real repository. It needs only the `git` binary, so the package is extracted without Perl.
-RUN apt-get update -qq && apt-get download -qq git && dpkg-deb --extract git_*.deb git
+RUN processor=${TARGETARCH:-$(dpkg --print-architecture)} && dpkg --add-architecture "$processor" && \
+  apt-get update -qq && apt-get download -qq "git:$processor" && dpkg-deb --extract git_*.deb git
+
+FROM --platform=${BUILDPLATFORM:-linux/amd64} node:24.24.0-slim AS build
+WORKDIR /signalman
 COPY package.json package-lock.json ./
 # Install scripts stay off: they would fetch the npm package `node`'s own copy of Node, and the image has one.
 RUN npm ci --ignore-scripts --no-audit --no-fund
@@ -21,8 +28,8 @@ WORKDIR /signalman
 ENV NODE_ENV=production UV_THREADPOOL_SIZE=64
 # By default glibc keeps freed memory for each of V8's threads, which adds about 20 MB with a large fleet.
 ENV MALLOC_ARENA_MAX=1
-COPY --from=build /signalman/git/usr/bin/git /usr/bin/
-COPY --from=build /signalman/git/usr/share/doc/git/copyright /usr/share/doc/git/
+COPY --from=git /signalman/git/usr/bin/git /usr/bin/
+COPY --from=git /signalman/git/usr/share/doc/git/copyright /usr/share/doc/git/
 COPY package.json LICENSE ./
 COPY --from=build /signalman/dist/ ./
 # The user is numeric so that `runAsNonRoot` can verify it.

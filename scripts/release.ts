@@ -55,11 +55,19 @@ function buildChart(helm: string, repository: string): void {
   rmSync(copy, { recursive: true });
 }
 
-function buildImage(builder: string, repository: string): void {
-  const [image, file] = [`${repository}:${version}`, `release/signalman-image-${version}.tar`];
+/** The file of the image for each processor. The workflow joins them under one tag. */
+const imageFiles = { arm64: `signalman-image-${version}-arm64.tar`, amd64: `signalman-image-${version}.tar` };
+
+function buildImages(builder: string, repository: string): void {
+  const image = `${repository}:${version}`;
   const isBuildah = builder === "buildah";
-  run(builder, ["build", ...(isBuildah ? ["--layers"] : []), "--tag", image, "."]);
-  run(builder, isBuildah ? ["push", "--quiet", image, `docker-archive:${file}:${image}`] : ["save", "--output", file, image]);
+  // Debian 12's buildah does not tell a Dockerfile which processor it runs on.
+  const flags = isBuildah ? ["--layers", `--build-arg=BUILDPLATFORM=linux/${process.arch.replace("x64", "amd64")}`] : [];
+  for (const [processor, name] of Object.entries(imageFiles)) {
+    const file = `release/${name}`;
+    run(builder, ["build", ...flags, "--platform", `linux/${processor}`, "--tag", image, "."]);
+    run(builder, isBuildah ? ["push", "--quiet", image, `docker-archive:${file}:${image}`] : ["save", "--output", file, image]);
+  }
 }
 
 const [repository = "signalman", ...others] = process.argv.slice(2);
@@ -78,7 +86,7 @@ mkdirSync("release");
 buildPackage();
 buildActions();
 buildChart(helm, repository);
-buildImage(builder, repository);
+buildImages(builder, repository);
 const sums = readdirSync("release").map((name) => `${hash("sha256", readFileSync(`release/${name}`))}  ${name}\n`);
 writeFileSync("release/SHA256SUMS", sums.join(""));
 console.log(`\nrelease/ has:\n${sums.join("")}`);

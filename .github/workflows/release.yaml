@@ -36,11 +36,16 @@ jobs:
             exit 1
           fi
           echo "VERSION=$version" >>"$GITHUB_ENV"
+      - name: Join the images of both processors
+        run: |
+          buildah manifest create signalman-release
+          for file in release/signalman-image-*.tar; do
+            buildah manifest add signalman-release "docker-archive:$file"
+          done
       - name: Push the image and the chart
         run: |
           buildah login --username "$GITHUB_ACTOR" --password-stdin ghcr.io <<<"$GH_TOKEN"
-          buildah pull "docker-archive:release/signalman-image-$VERSION.tar"
-          buildah push "ghcr.io/${GITHUB_REPOSITORY,,}:$VERSION"
+          buildah manifest push --all signalman-release "docker://ghcr.io/${GITHUB_REPOSITORY,,}:$VERSION"
           helm registry login --username "$GITHUB_ACTOR" --password-stdin ghcr.io <<<"$GH_TOKEN"
           helm push "release/signalman-chart-$VERSION.tgz" "oci://ghcr.io/${GITHUB_REPOSITORY,,}/charts"
       - name: Tag the built actions

@@ -19,6 +19,14 @@ async function clone(): Promise<{ folder: string }> {
   return { folder };
 }
 
+/** The commands of a step of the job that publishes a release. */
+function publishingStep(name: string): string {
+  const { jobs } = parse(readFileSync(join(root, ".github/workflows/release.yaml"), "utf8")) as {
+    jobs: { publish: { steps: { name?: string; run: string }[] } };
+  };
+  return jobs.publish.steps.find((it) => it.name === name)!.run;
+}
+
 test("the chart installs the image, whose entry point runs this version with Node's flags", async () => {
   const archive = released("signalman-image-VERSION.tar");
   const [{ RepoTags }] = JSON.parse(await typeWell(["tar", "-xOf", archive, "manifest.json"], inRoot)) as [
@@ -39,9 +47,32 @@ test("the chart installs the image, whose entry point runs this version with Nod
   expect((await signalman("run", "--no-app", "--no-watcher")).stderr.match(/\[\w+\]$/gm)).toEqual(["[SettingConflict]"]);
 });
 
+test.each([
+  // The numbers are those of the field `e_machine` in a program's ELF header.
+  ["amd64", "signalman-image-VERSION.tar", 0x3e],
+  ["arm64", "signalman-image-VERSION-arm64.tar", 0xb7],
+])("the image for %s says so, and its git is built for that processor", async (processor, file, machine) => {
+  const from = ["buildah", "from", "--quiet", `--arch=${processor}`, `docker-archive:${released(file)}`];
+  const container = (await typeWell(from, inRoot)).trim();
+  onTestFinished(async () => void (await typeWell(["buildah", "rm", container], inRoot)));
+  expect(await typeWell(["buildah", "inspect", "--format={{.OCIv1.Architecture}}", container], inRoot)).toContain(processor);
+  const copy = join(emptyFolder(), "git");
+  await typeWell(["buildah", "unshare", `--mount=files=${container}`, "sh", "-c", `cp "$files/usr/bin/git" ${copy}`], inRoot);
+  expect(readFileSync(copy).readUInt16LE(18)).toBe(machine);
+});
+
+test("the workflow joins both images under one tag", async () => {
+  await typeWell(["bash", "-ec", publishingStep("Join the images of both processors")], inRoot);
+  onTestFinished(async () => void (await typeWell(["buildah", "manifest", "rm", "signalman-release"], inRoot)));
+  const { manifests } = JSON.parse(await typeWell(["buildah", "manifest", "inspect", "signalman-release"], inRoot)) as {
+    manifests: readonly { platform: { architecture: string } }[];
+  };
+  expect(manifests.map((it) => it.platform.architecture).toSorted()).toEqual(["amd64", "arm64"]);
+});
+
 test("the checksums hold", async () => {
   const sums = released("SHA256SUMS");
-  expect((await typeWell(["sha256sum", "--check", sums], { folder: dirname(sums) })).match(/: OK$/gm)).toHaveLength(5);
+  expect((await typeWell(["sha256sum", "--check", sums], { folder: dirname(sums) })).match(/: OK$/gm)).toHaveLength(6);
 });
 
 test("actionlint finds nothing in the repository's workflows, or in those to copy", async () => {
@@ -65,10 +96,7 @@ test("npm version leaves the old number in no manifest and no example, and makes
 });
 
 test("the workflow tags the source with the built program, also when it runs a second time", async () => {
-  const { jobs } = parse(readFileSync(join(root, ".github/workflows/release.yaml"), "utf8")) as {
-    jobs: { publish: { steps: { name?: string; run: string }[] } };
-  };
-  const { run } = jobs.publish.steps.find((it) => it.name === "Tag the built actions")!;
+  const run = publishingStep("Tag the built actions");
   const origin = await clone();
   for (const { folder } of [await clone(), await clone()]) {
     await typeWell(["git", "remote", "set-url", "origin", origin.folder], { folder });

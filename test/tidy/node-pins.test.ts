@@ -6,10 +6,10 @@ import manifest from "../../package.json" with { type: "json" };
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 const pinned = manifest.devDependencies.node;
 
-test("the clone, its lock file and both stages of the image pin the same Node", () => {
+test("the clone, its lock file and all stages of the image pin the same Node", () => {
   const lock = JSON.parse(read("package-lock.json")) as { packages: Record<string, { version: string }> };
   expect(lock.packages["node_modules/node"]?.version).toBe(pinned);
-  expect(read("Dockerfile").match(/(?<=^FROM )\S+/gm)).toEqual([`node:${pinned}-slim`, `node:${pinned}-slim`]);
+  expect(new Set(read("Dockerfile").match(/(?<=^FROM (--\S+ )?)[^-\s]\S*/gm))).toEqual(new Set([`node:${pinned}-slim`]));
 });
 
 test("the pinned Node has the fixes of 24.22.1 for the Brotli decoder and for TLS host names", () => {

@@ -4,7 +4,11 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/settings.sh"
-context=$1 image=$2
+context=$1 image=$2 processor=$(dpkg --print-architecture)
+
+base_of() {
+  echo "docker.io/library/node:$1-slim"
+}
 
 make_base() {
   local version=$1 root=$folder/debian node npm container
@@ -41,12 +45,15 @@ make_base() {
     buildah copy --quiet "$container" "$NODE_EXTRA_CA_CERTS" /etc/build-authorities.pem >/dev/null
     buildah config --env NODE_EXTRA_CA_CERTS=/etc/build-authorities.pem "$container"
   fi
-  buildah commit --quiet "$container" "docker.io/library/node:$version-slim" >/dev/null
-  buildah rm "$container" >/dev/null
+  buildah commit --quiet --rm --manifest "$(base_of "$version")" "$container" >/dev/null
+  # The release also builds for the other processor. No command runs in that base, so an empty one is enough.
+  container=$(buildah from scratch)
+  buildah config --arch "$([ "$processor" = amd64 ] && echo arm64 || echo amd64)" "$container"
+  buildah commit --quiet --rm --manifest "$(base_of "$version")" "$container" >/dev/null
 }
 
 mkdir -p "$folder"
 for version in $(sed -nE 's/^FROM (--platform=[^ ]+ )?node:([^ ]+)-slim.*/\2/p' "$context/Dockerfile" | sort -u); do
-  buildah inspect --type image "docker.io/library/node:$version-slim" >/dev/null 2>&1 || make_base "$version"
+  buildah inspect --type image "$(base_of "$version")" >/dev/null 2>&1 || make_base "$version"
 done
-buildah build --layers --pull-never --tag "$image" "$context"
+buildah build --layers --pull-never --platform "linux/$processor" --build-arg "BUILDPLATFORM=linux/$processor" --tag "$image" "$context"
