@@ -52,13 +52,14 @@ test.each([
   ["amd64", "signalman-image-VERSION.tar", 0x3e],
   ["arm64", "signalman-image-VERSION-arm64.tar", 0xb7],
 ])("the image for %s says so, and its git is built for that processor", async (processor, file, machine) => {
-  const from = ["buildah", "from", "--quiet", `--arch=${processor}`, `docker-archive:${released(file)}`];
-  const container = (await typeWell(from, inRoot)).trim();
-  onTestFinished(async () => void (await typeWell(["buildah", "rm", container], inRoot)));
-  expect(await typeWell(["buildah", "inspect", "--format={{.OCIv1.Architecture}}", container], inRoot)).toContain(processor);
-  const copy = join(emptyFolder(), "git");
-  await typeWell(["buildah", "unshare", `--mount=files=${container}`, "sh", "-c", `cp "$files/usr/bin/git" ${copy}`], inRoot);
-  expect(readFileSync(copy).readUInt16LE(18)).toBe(machine);
+  const archive = released(file);
+  const textOf = (name: string) => typeWell(["tar", "-xOf", archive, name], inRoot);
+  const [{ Config, Layers }] = JSON.parse(await textOf("manifest.json")) as [{ Config: string; Layers: string[] }];
+  expect(JSON.parse(await textOf(Config))).toMatchObject({ architecture: processor });
+  const folder = emptyFolder();
+  const extractGit = 'for layer; do tar -xOf "$0" "$layer" | tar -x usr/bin/git 2>/dev/null && break; done';
+  await typeWell(["sh", "-c", extractGit, archive, ...Layers.toReversed()], { folder });
+  expect(readFileSync(join(folder, "usr/bin/git")).readUInt16LE(18)).toBe(machine);
 });
 
 test("the workflow joins both images under one tag", async () => {
