@@ -18,7 +18,7 @@ import { withoutForeignCommit } from "./foreign-commit.ts";
 import { JudgedOnce } from "../verdict/clusters/judged-once.ts";
 import { allowanceOf } from "../state/offline-allowance.ts";
 
-interface Subject {
+interface GitRepoWithRules {
   /** Its GitRepo has the names of its apps. */
   readonly view: GitRepoView;
   readonly memory: RolloutMemory;
@@ -42,18 +42,18 @@ export class Judging {
   /** The earliest time at which one of the verdicts that were read may change without a new input. */
   wakeAtMs = Infinity;
   readonly #state: CoreState;
-  readonly #subject: Subject;
+  readonly #gitRepo: GitRepoWithRules;
   readonly #now: number;
   readonly #explain: Explain;
   readonly #judged = new Map<string, ReadonlyMap<string, Judgement>>();
   /** By the key of the written targets. */
   readonly #once = new Map<string, JudgedOnce>();
 
-  constructor(state: CoreState, subject: Subject, now: number) {
+  constructor(state: CoreState, gitRepo: GitRepoWithRules, now: number) {
     this.#state = state;
-    this.#subject = subject;
+    this.#gitRepo = gitRepo;
     this.#now = now;
-    this.#explain = explaining(state, subject, now);
+    this.#explain = explaining(state, gitRepo, now);
   }
 
   /** The verdict on a rule's target, and the verdict on only those clusters that count for the rule's rollouts. */
@@ -74,10 +74,10 @@ export class Judging {
     let verdicts: ReadonlyMap<string, Rollout> | undefined;
     const stages = {
       ...staging.onTarget(target, isCounted ?? isInStageTarget(asked)),
-      clustersOfApp: findingAppClusters(this.#state, { view: this.#subject.view, targets, target }),
+      clustersOfApp: findingAppClusters(this.#state, { view: this.#gitRepo.view, targets, target }),
       verdicts: () => (verdicts ??= this.#verdictsByStage(asked, staging)),
     };
-    return { ...found, rollout: { ...withoutForeignCommit(this.#subject.memory, found.rollout), target, stages } };
+    return { ...found, rollout: { ...withoutForeignCommit(this.#gitRepo.memory, found.rollout), target, stages } };
   }
 
   /** True if the clusters were judged together, and also by their stages. */
@@ -86,12 +86,12 @@ export class Judging {
   }
 
   stagingOf(targets: TargetSet): Staging {
-    return stagingOf(this.#state, this.#subject.view, targets);
+    return stagingOf(this.#state, this.#gitRepo.view, targets);
   }
 
   divisionOf(targets: TargetSet): Division {
     const { clusterClaims, inventory } = this.#state;
-    const { view, memory } = this.#subject;
+    const { view, memory } = this.#gitRepo;
     const { written = targets } = targets;
     const staging = this.stagingOf(targets);
     const claimOn: Division["claimOn"] = (deployment) => clusterClaims.claimOn(written, { deployment, inventory }, this.#now);
@@ -144,7 +144,7 @@ export class Judging {
    * requested once the commit is applied (is-applied.ts), or if polls cannot confirm a rollback.
    */
   #judge(division: Division, once: JudgedOnce | undefined): ReadonlyMap<string, Judgement> {
-    const { view, memory, rules } = this.#subject;
+    const { view, memory, rules } = this.#gitRepo;
     const now = this.#now;
     const judgements = judgeTargets(division, now, once);
     const [first] = judgements.values();

@@ -16,7 +16,7 @@ import {
   type Division,
   type JudgingSettings,
   type Scope,
-  type Subject,
+  type GitRepoToJudge,
   type TargetSettings,
   dividingByBundle,
   wholeClaim,
@@ -37,7 +37,7 @@ export interface Judgement {
 }
 
 /** Judges the rollout on all clusters together. */
-export function judge({ view, memory, ...standards }: Subject & JudgingSettings, now: number): Judgement {
+export function judge({ view, memory, ...standards }: GitRepoToJudge & JudgingSettings, now: number): Judgement {
   const whole: TargetSettings = { ...standards, target: "" };
   const [judgement] = judgeTargets({ view, memory, targets: [whole], claimOn: () => wholeClaim }, now).values();
   if (judgement === undefined) throw new Error("one target was given and none was judged");

@@ -6,7 +6,7 @@ import type { Timing } from "./timing.ts";
 import type { StageFinder } from "./stage.ts";
 
 /** The GitRepo to judge. `track` must have updated `memory` from `view`. */
-export interface Subject {
+export interface GitRepoToJudge {
   readonly view: GitRepoView;
   readonly memory: RolloutMemory;
   /** Without this, no stage is known. */
@@ -40,10 +40,10 @@ export interface Claim {
 }
 
 /** One GitRepo in one target of a Notification. */
-export interface Scope extends Subject, TargetSettings {}
+export interface Scope extends GitRepoToJudge, TargetSettings {}
 
 /** One GitRepo, its clusters divided among targets. */
-export interface Division extends Subject {
+export interface Division extends GitRepoToJudge {
   /** Each target once. */
   readonly targets: readonly TargetSettings[];
   /** The target of a BundleDeployment's cluster; null if the cluster was never seen, and so may belong to any target. */
@@ -80,6 +80,6 @@ export function dividingByBundle(division: Division): (bundle: BundleRecord) => 
   };
 }
 
-export function bundleAssignment({ memory }: Subject, name: string): Assignment | undefined {
+export function bundleAssignment({ memory }: GitRepoToJudge, name: string): Assignment | undefined {
   return memory.bundles.get(memory.bundlesByName.get(name)?.uid ?? "");
 }

@@ -6,7 +6,7 @@ import { likeliestOf, narrowed } from "../../pull-requests/ledger.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
 import { unsettledIn } from "./app-records.ts";
-import { type Subject, changeTo, differenceSince, stampOf } from "./subject.ts";
+import { type ComparedApp, changeTo, differenceSince, stampOf } from "./compared-app.ts";
 import { isWellOnOwnClusters, ownOkMs } from "../../pull-requests/own-clusters.ts";
 import { extentOf, isWorse, shrunkExtent } from "../../app/extent.ts";
 
@@ -32,7 +32,7 @@ export interface AlertStep {
 
 type Level = keyof typeof steps;
 
-export function alertStepOf({ bundle, health, told }: Subject, { appRecords, alarm }: AppPass): AlertStep {
+export function alertStepOf({ bundle, health, told }: ComparedApp, { appRecords, alarm }: AppPass): AlertStep {
   // An earlier version stored no `harm`. Such a record gets the present harm, so that an upgrade repeats no alert.
   const { harm = health.kind === "failed" ? health.harm : "down", clusters, isUnreported = false } = told?.failure ?? {};
   const open = told?.failure && { harm, clusters };
@@ -48,14 +48,14 @@ function levelOf(alert: Alert | undefined): Level {
 }
 
 /** The change that takes the step; undefined if the step needs no message. */
-export function changeOfAlert(subject: Subject, { step, due }: AlertStep, pass: AppPass): AppChange | undefined {
-  const { health, before } = subject;
-  if (step === "end" || step === "ease") return recoveryOf(subject, step, pass);
+export function changeOfAlert(compared: ComparedApp, { step, due }: AlertStep, pass: AppPass): AppChange | undefined {
+  const { health, before } = compared;
+  if (step === "end" || step === "ease") return recoveryOf(compared, step, pass);
   // An alert stays open while Fleet does not show its failure, as during the rollout of a fix. No message is due then.
   if (due === undefined || health.kind !== "failed" || health.harm !== due.harm) return undefined;
-  const isRepeated = hasFailedAgain(subject, health) && changesBesideFailure(subject, pass).length === 0;
-  if (step === "keep" && !isRepeated && !isWorse(subject.told?.failure ?? {}, failingIn(subject, due, pass))) return undefined;
-  const change = failureOf(subject, { health, due }, pass);
+  const isRepeated = hasFailedAgain(compared, health) && changesBesideFailure(compared, pass).length === 0;
+  if (step === "keep" && !isRepeated && !isWorse(compared.told?.failure ?? {}, failingIn(compared, due, pass))) return undefined;
+  const change = failureOf(compared, { health, due }, pass);
   if (step !== "keep" || isRepeated) return change;
   // When a further cluster breaks, the apps of a shared alert reach their deadlines one after the other.
   const isShared =
@@ -64,13 +64,13 @@ export function changeOfAlert(subject: Subject, { step, due }: AlertStep, pass: 
   return { ...change, isUpdate: true, isWorse: due.harm === "down", timing: isShared ? "early" : "due" };
 }
 
-function failingIn({ bundle }: Subject, due: Alert, { appRecords, alarm }: AppPass) {
+function failingIn({ bundle }: ComparedApp, due: Alert, { appRecords, alarm }: AppPass) {
   return { bundle, due, timing: appRecords.rule.timing, alarm };
 }
 
-function recoveryOf(subject: Subject, step: "end" | "ease", pass: AppPass): AppChange {
-  const { bundle } = subject;
-  const change = changeTo("AppRecovered", subject, pass);
+function recoveryOf(compared: ComparedApp, step: "end" | "ease", pass: AppPass): AppChange {
+  const { bundle } = compared;
+  const change = changeTo("AppRecovered", compared, pass);
   const after = { ...change.after, failure: undefined };
   if (step === "ease") {
     // Nothing in Fleet may change soon, so the next pass is asked for here.
@@ -82,43 +82,43 @@ function recoveryOf(subject: Subject, step: "end" | "ease", pass: AppPass): AppC
   return { ...change, after, timing: isNearlyReady ? "early" : "due" };
 }
 
-function hasOtherContent({ bundle, told }: Subject): boolean {
+function hasOtherContent({ bundle, told }: ComparedApp): boolean {
   return differenceSince(told?.failure?.stamp ?? "", bundle) !== "none";
 }
 
 /** True while a failed app is in the grace period of a further change, which has not ended its trouble so far. */
-export function mayFailAgain(subject: Subject): boolean {
-  const { bundle, health } = subject;
-  return health.kind === "deploying" && bundle.trouble !== undefined && hasOtherContent(subject);
+export function mayFailAgain(compared: ComparedApp): boolean {
+  const { bundle, health } = compared;
+  return health.kind === "deploying" && bundle.trouble !== undefined && hasOtherContent(compared);
 }
 
-function hasFailedAgain(subject: Subject, { verdict }: Failed): boolean {
+function hasFailedAgain(compared: ComparedApp, { verdict }: Failed): boolean {
   const { standingSinceMs, hasOpenChange } = verdict.failure ?? {};
   // The verdict knows only the change of Fleet's commit. The app's own change may have come with an earlier one.
-  const isOfChange = standingSinceMs === undefined || hasOpenChange === true || subject.bundle.changedBy !== "";
-  return isOfChange && hasOtherContent(subject);
+  const isOfChange = standingSinceMs === undefined || hasOpenChange === true || compared.bundle.changedBy !== "";
+  return isOfChange && hasOtherContent(compared);
 }
 
 /** The app's landings of this rollout, if they have only touched clusters on which the app is well; otherwise none. */
-function changesBesideFailure({ bundle }: Subject, { entriesOf, rollout }: AppPass): readonly Entry[] {
+function changesBesideFailure({ bundle }: ComparedApp, { entriesOf, rollout }: AppPass): readonly Entry[] {
   const entries = entriesOf(bundle.facts.name).filter(({ state }) => state.word === "open" || state.ms >= rollout.startedMs);
   return entries.every((it) => isWellOnOwnClusters(it, bundle)) ? entries : [];
 }
 
-export function failureOf(subject: Subject, { health, due }: { health: Failed; due: Alert }, pass: AppPass): AppChange {
-  const { bundle, told, isNew } = subject;
+export function failureOf(compared: ComparedApp, { health, due }: { health: Failed; due: Alert }, pass: AppPass): AppChange {
+  const { bundle, told, isNew } = compared;
   const { verdict } = health;
-  const [change, isAgain] = [changeTo("AppFailed", subject, pass), hasOtherContent(subject)];
+  const [change, isAgain] = [changeTo("AppFailed", compared, pass), hasOtherContent(compared)];
   // Fleet shows no content while its Job fails. Without a stamp, the next change would be taken for the content that has failed.
   const stamp = stampOf(bundle) || (told?.ran?.revision === bundle.facts.revision ? stampOf({ facts: told.ran }) : "");
-  const failure = { ...due, stamp, cause: change.cause, ...extentOf(failingIn(subject, due, pass), verdict) };
+  const failure = { ...due, stamp, cause: change.cause, ...extentOf(failingIn(compared, due, pass), verdict) };
   // If the trouble began before the newest change, an earlier change is blamed.
   const earlier = isAgain ? [] : pass.entriesOf(bundle.facts.name).filter((it) => it.cameWith === verdict.failure?.causeCommit);
   const suspects = earlier.length > 0 ? earlier : narrowed(change.entries, (it) => !isWellOnOwnClusters(it, bundle));
   return {
     ...change,
     after: { ...change.after, failure, underWay: undefined, warning: undefined, isReduced: undefined },
-    entries: isNew || isAgain ? likeliestOf(suspects) : blamedEntries(subject, verdict, pass),
+    entries: isNew || isAgain ? likeliestOf(suspects) : blamedEntries(compared, verdict, pass),
     verdict,
     details: isNew || isAgain ? {} : { isLater: true },
   };
@@ -128,19 +128,19 @@ export function failureOf(subject: Subject, { health, due }: { health: Failed; d
  * The app's last change, if the ledger blames it for trouble that came soon after its success. A person's edit is no change's
  * fault.
  */
-function blamedEntries({ bundle }: Subject, { failure }: Rollout, { entriesOf }: AppPass): readonly Entry[] {
+function blamedEntries({ bundle }: ComparedApp, { failure }: Rollout, { entriesOf }: AppPass): readonly Entry[] {
   if (failure?.isOnlyModified === true) return [];
   return likeliestOf(entriesOf(bundle.facts.name)).filter((it) => it.state.word === "failed");
 }
 
 /** The record of an alert that stays open, brought up to date without a message. */
-export function refreshedFailure(subject: Subject, failure: ToldFailure, pass: AppPass): ToldFailure {
-  const { bundle, health } = subject;
-  const { step, due } = alertStepOf(subject, pass);
+export function refreshedFailure(compared: ComparedApp, failure: ToldFailure, pass: AppPass): ToldFailure {
+  const { bundle, health } = compared;
+  const { step, due } = alertStepOf(compared, pass);
   if (due === undefined) return failure;
   const { clusters: _clusters, expected: formerlyExpected = [], ...kept } = failure;
   const isRetried = health.kind === "failed" && pass.isForced && differenceSince(failure.stamp, bundle) === "options";
-  const beside = health.kind === "failed" ? changesBesideFailure(subject, pass) : [];
+  const beside = health.kind === "failed" ? changesBesideFailure(compared, pass) : [];
   // The failing clusters keep the content that failed: in a forced sync, and when a change of other clusters has run.
   const hasSameContent = isRetried || (beside.length > 0 && beside.every((it) => ownOkMs(it, bundle) !== Infinity));
   const expected = formerlyExpected.filter((it) => isStillExpected(it, pass));
@@ -150,7 +150,7 @@ export function refreshedFailure(subject: Subject, failure: ToldFailure, pass: A
       hasSameContent || (failure.stamp === "" && health.kind === "failed") ? stampOf(bundle) || failure.stamp : failure.stamp,
     harm: step === "escalate" || step === "ease" ? failure.harm : due.harm,
     ...(due.clusters && { clusters: due.clusters }),
-    ...shrunkExtent(failure, failingIn(subject, due, pass)),
+    ...shrunkExtent(failure, failingIn(compared, due, pass)),
     ...(expected.length > 0 && { expected }),
   };
 }

@@ -10,7 +10,15 @@ import { readStamp } from "../../verdict/bundles/stamp.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
 import { alertStepOf, changeOfAlert, mayFailAgain, refreshedFailure } from "./alert-change.ts";
 import { type AppChange, type AppPass, placeOf, recordOf } from "./app-pass.ts";
-import { type Subject, changeTo, differenceSince, hasNewContent, isOnlyForced, stampOf, subjectOf } from "./subject.ts";
+import {
+  type ComparedApp,
+  changeTo,
+  differenceSince,
+  hasNewContent,
+  isOnlyForced,
+  stampOf,
+  comparedAppOf,
+} from "./compared-app.ts";
 import { changeOfCapacity, endOfWarning, mayWarn, warningOfApp } from "./warning-change.ts";
 import { areAlikeFacts } from "../../verdict/bundles/parts.ts";
 import { isReduced } from "../../app/health.ts";
@@ -34,33 +42,33 @@ import { isReduced } from "../../app/health.ts";
 
 /** What has happened to an app that is on the target; undefined if nothing has. A pass reports only the first change found. */
 export function changeOfApp(bundle: TargetBundle, pass: AppPass): AppChange | undefined {
-  const subject = subjectOf(bundle, pass);
-  if (subject.isNew && !pass.isAdmitted) return undefined;
-  const alert = alertStepOf(subject, pass);
+  const compared = comparedAppOf(bundle, pass);
+  if (compared.isNew && !pass.isAdmitted) return undefined;
+  const alert = alertStepOf(compared, pass);
   return (
-    successOfApp(subject, { endsAlert: alert.step === "end" }, pass) ??
-    changeOfAlert(subject, alert, pass) ??
-    warningOfApp(subject, pass) ??
-    endOfWarning(subject, pass) ??
-    changeOfCapacity(subject, pass) ??
-    progressOfApp(subject, pass)
+    successOfApp(compared, { endsAlert: alert.step === "end" }, pass) ??
+    changeOfAlert(compared, alert, pass) ??
+    warningOfApp(compared, pass) ??
+    endOfWarning(compared, pass) ??
+    changeOfCapacity(compared, pass) ??
+    progressOfApp(compared, pass)
   );
 }
 
 /** The changes that may soon come for an app which has none yet. */
 export function expectedOfApp(bundle: TargetBundle, pass: AppPass): readonly AppChange[] {
   if (bundle.phase === "ready") return [];
-  const subject = subjectOf(bundle, pass);
-  const { told, isNew } = subject;
+  const compared = comparedAppOf(bundle, pass);
+  const { told, isNew } = compared;
   const hasSymptom = bundle.clusters().some((it) => it.symptom !== undefined);
   const isTroubled = isNew ? bundle.trouble !== undefined : hasSymptom;
   const likely: readonly (readonly [AppEvent, boolean])[] = [
     [deployedEvent(pass), isNew && !isTroubled],
     ["AppRecovered", told?.failure !== undefined],
-    ["AppFailed", told?.failure === undefined ? isTroubled : mayFailAgain(subject)],
-    ["AppWarning", (hasSymptom || isReduced(bundle)) && mayWarn(subject, pass)],
+    ["AppFailed", told?.failure === undefined ? isTroubled : mayFailAgain(compared)],
+    ["AppWarning", (hasSymptom || isReduced(bundle)) && mayWarn(compared, pass)],
   ];
-  return likely.flatMap(([event, isLikely]) => (isLikely ? { ...changeTo(event, subject, pass), timing: "expected" } : []));
+  return likely.flatMap(([event, isLikely]) => (isLikely ? { ...changeTo(event, compared, pass), timing: "expected" } : []));
 }
 
 const ownEvents = new Set<AppEvent>(["AppFailed", "AppWarning", "AppRecovered", "AppRemoved"]);
@@ -106,7 +114,7 @@ export function refreshedRecord(bundle: TargetBundle, pass: AppPass): ToldApp | 
   const fields = {
     ...(isCurrent && { ...placeOf({ bundle, pass }), ran: facts }),
     ...(isAtRest && { landings: presentLandings(pass.entriesOf(facts.name)) }),
-    ...(failure && { failure: refreshedFailure(subjectOf(bundle, pass), failure, pass) }),
+    ...(failure && { failure: refreshedFailure(comparedAppOf(bundle, pass), failure, pass) }),
     ...(warning?.stamp === "" && { warning: { ...warning, stamp: stampOf(bundle) } }),
   };
   const isSame = Object.entries(fields).every(([name, value]) =>
@@ -125,13 +133,13 @@ export function deployedEvent({ stream }: AppPass): AppEvent {
 }
 
 /** The news of an app that is ready: its new content runs, its alert ends, or both. */
-function successOfApp(subject: Subject, { endsAlert }: { endsAlert: boolean }, pass: AppPass): AppChange | undefined {
-  const { bundle, health, told, isNew } = subject;
+function successOfApp(compared: ComparedApp, { endsAlert }: { endsAlert: boolean }, pass: AppPass): AppChange | undefined {
+  const { bundle, health, told, isNew } = compared;
   if (health.kind !== "ready" || !(isNew || endsAlert || told?.underWay !== undefined)) return undefined;
   // A rollback ends a failure with the content that ran before, which is not new.
   const isTakenBack = deployedEvent(pass) === "AppRolledBack" && differenceSince(told?.failure?.stamp ?? "", bundle) !== "none";
   const event = endsAlert && !isNew && !isTakenBack ? "AppRecovered" : deployedEvent(pass);
-  const change = changeTo(event, subject, pass);
+  const change = changeTo(event, compared, pass);
   const entries = pass.entriesOf(bundle.facts.name);
   const ended = { underWay: undefined, warning: undefined, isReduced: undefined, ...(endsAlert && { failure: undefined }) };
   const after = { ...change.after, ran: bundle.facts, landings: presentLandings(entries), ...ended };
@@ -140,17 +148,17 @@ function successOfApp(subject: Subject, { endsAlert }: { endsAlert: boolean }, p
 }
 
 /** AppDeploying or AppWaiting for an app whose new content is on its way. Each is recorded only if the rule asks for it. */
-function progressOfApp(subject: Subject, pass: AppPass): AppChange | undefined {
-  const { bundle, health, told, isNew } = subject;
+function progressOfApp(compared: ComparedApp, pass: AppPass): AppChange | undefined {
+  const { bundle, health, told, isNew } = compared;
   if (!isNew || health.kind === "failed") return undefined;
-  if (!isContentKnown(bundle, pass) || isRetryOfFailure(subject, pass)) return undefined;
+  if (!isContentKnown(bundle, pass) || isRetryOfFailure(compared, pass)) return undefined;
   const stamp = bundle.facts.revision;
   const verdict = health.ofCommit;
   const reportedCause = told?.underWay?.stamp === stamp ? told.underWay.cause : undefined;
   const cause = causeOfWait(verdict, reportedCause, pass);
   const event = cause === "" ? "AppDeploying" : "AppWaiting";
   if (cause === reportedCause || !pass.appRecords.rule.events.has(event)) return undefined;
-  const change = changeTo(event, subject, pass);
+  const change = changeTo(event, compared, pass);
   const timing = event === "AppDeploying" && !pass.targetBundles.isComplete ? "early" : "due";
   return { ...change, after: { ...change.after, underWay: { stamp, cause } }, timing, verdict };
 }
@@ -161,7 +169,7 @@ function isContentKnown({ facts, record }: TargetBundle, { targetBundles }: AppP
 }
 
 /** True if Fleet only tries the failed content again: after a forced sync, or with the same revision. */
-function isRetryOfFailure({ bundle, told }: Subject, { isForced }: AppPass): boolean {
+function isRetryOfFailure({ bundle, told }: ComparedApp, { isForced }: AppPass): boolean {
   if (told?.failure === undefined) return false;
   return isForced || readStamp(told.failure.stamp).revision === bundle.facts.revision;
 }

@@ -5,7 +5,7 @@ import { byStageOrder } from "../../fleet/stage-words.ts";
 import { limits } from "../../limits.ts";
 import { failureOf, mayFailAgain } from "./alert-change.ts";
 import type { AppChange, AppPass, Unit } from "./app-pass.ts";
-import { subjectOf } from "./subject.ts";
+import { comparedAppOf } from "./compared-app.ts";
 
 interface Found {
   readonly units: ReadonlyMap<string, Unit>;
@@ -54,10 +54,10 @@ function withCauseOf({ cause }: AppChange, change: AppChange): AppChange {
 
 /** The failure of a unit whose own grace period is not over; undefined unless the verdict on all clusters counts it as failed. */
 function failureAhead({ bundle, pass }: Unit, { leader, whole }: { leader: AppChange; whole: AppPass }): AppChange | undefined {
-  const subject = subjectOf(bundle, pass);
+  const compared = comparedAppOf(bundle, pass);
   const all = whole.targetBundles.byName.get(bundle.facts.name)?.failed;
-  const hasAlert = subject.told?.failure !== undefined && isUnsettled(subject.told);
-  const failsAgainWithLeader = subject.before?.stream === leader.before?.stream && mayFailAgain(subject);
+  const hasAlert = compared.told?.failure !== undefined && isUnsettled(compared.told);
+  const failsAgainWithLeader = compared.before?.stream === leader.before?.stream && mayFailAgain(compared);
   if (!all?.failure || leader.verdict === undefined || (hasAlert && !failsAgainWithLeader)) return undefined;
   const { failed, failedNames } = all.clusters;
   const failing = bundle
@@ -87,5 +87,5 @@ function failureAhead({ bundle, pass }: Unit, { leader, whole }: { leader: AppCh
     harm,
     ...(names.length <= limits.listedClustersMax && { clusters: failing.map((it) => shortHash(it.key)) }),
   } as const;
-  return failureOf(subject, { health, due }, pass);
+  return failureOf(compared, { health, due }, pass);
 }

@@ -4,7 +4,7 @@ import { factsOn } from "../../verdict/bundles/parts.ts";
 import { readStamp } from "../../verdict/bundles/stamp.ts";
 import { type AppPass, type Unit, nextRecord, placeOf, recordOf } from "./app-pass.ts";
 import { type RecordInStream, keepRecords } from "./app-records.ts";
-import { stampOf } from "./subject.ts";
+import { stampOf } from "./compared-app.ts";
 
 // A cluster gets another stage when its label or some Notification's targets change, and with the upgrade that first reads its
 // label. Nothing has happened to its apps then. So what the receiver knows moves to the new stage's record, without a message.

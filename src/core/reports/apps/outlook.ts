@@ -12,7 +12,7 @@ import { idOf } from "../../pull-requests/ledger.ts";
 import { wholeGitRepo } from "../../verdict/blanks.ts";
 import { deployedEvent } from "./app-change.ts";
 import type { AppChange, AppPass, Unit } from "./app-pass.ts";
-import { changeTo, subjectOf } from "./subject.ts";
+import { changeTo, comparedAppOf } from "./compared-app.ts";
 import { mayWarn } from "./warning-change.ts";
 import { awaitsHost } from "../../delivery/stream/obstacles.ts";
 import { appOfGitRepo } from "../../app/name.ts";
@@ -98,8 +98,8 @@ interface Possible {
 
 function possibleNewsOf({ bundle, pass }: Unit): readonly Possible[] {
   if (bundle.phase === "ready") return [];
-  const subject = subjectOf(bundle, pass);
-  const { told, isNew, health } = subject;
+  const compared = comparedAppOf(bundle, pass);
+  const { told, isNew, health } = compared;
   const clusters = bundle.clusters();
   const troubledCount = clusters.filter((it) => it.symptom !== undefined).length;
   const hasSymptom = troubledCount > 0;
@@ -109,12 +109,12 @@ function possibleNewsOf({ bundle, pass }: Unit): readonly Possible[] {
   const table: readonly (readonly [AppEvent, boolean])[] = [
     [deployedEvent(pass), isUnderWay && bundle.trouble?.isStanding !== false],
     ["AppFailed", mayFail && (told?.failure === undefined || isUnderWay || hasSpread(told.failure, bundle, troubledCount))],
-    ["AppWarning", (mayFail || isReduced(bundle)) && mayWarn(subject, pass)],
+    ["AppWarning", (mayFail || isReduced(bundle)) && mayWarn(compared, pass)],
     ["AppRecovered", told?.failure !== undefined && isUnsettled(told)],
   ];
   const details = isNew ? {} : { isLater: true as const };
   return table.flatMap(([event, isPossible]) =>
-    isPossible ? { change: { ...changeTo(event, subject, pass), details }, isLikely: hasSymptom } : [],
+    isPossible ? { change: { ...changeTo(event, compared, pass), details }, isLikely: hasSymptom } : [],
   );
 }
 

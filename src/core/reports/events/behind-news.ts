@@ -19,7 +19,7 @@ import { type StagesOf, lastTold, likenessIn, reportOrRemember } from "./news.ts
 import type { BranchHead } from "../../verdict/tracking/known-commits.ts";
 import { followedBranch } from "../../fleet/followed-branch.ts";
 
-interface Subject {
+interface RememberedGitRepo {
   readonly gitRepo: GitRepoRecord;
   readonly memory: RolloutMemory;
 }
@@ -43,7 +43,7 @@ export function asksForBehind(rule: Rule): boolean {
  */
 export function reportBehind(
   state: CoreState,
-  { rules, stagesOf, ...subject }: Subject & { rules: readonly Rule[]; stagesOf: StagesOf },
+  { rules, stagesOf, ...subject }: RememberedGitRepo & { rules: readonly Rule[]; stagesOf: StagesOf },
   now: number,
 ): { wakeAtMs: number; effects: DeliveryEffect[] } {
   const { gitRepo, memory } = subject;
@@ -73,7 +73,7 @@ function listenerOf({ delivery }: CoreState, rule: Rule, gitRepo: GitRepoRecord)
 }
 
 /** The time from which another head is news; Infinity if no other head is known. */
-function overdueMs({ timing }: Rule, { gitRepo, memory }: Subject): number {
+function overdueMs({ timing }: Rule, { gitRepo, memory }: RememberedGitRepo): number {
   return memory.behindMs + explainedByPollingMs(gitRepo) + Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
 }
 
@@ -81,7 +81,7 @@ function overdueMs({ timing }: Rule, { gitRepo, memory }: Subject): number {
  * GitRepoBehind or GitRepoCaughtUp; null if it is uncertain whether Fleet is behind. A state that was reported keeps its commit,
  * so that a later push is no news.
  */
-function newsOf({ rule, told }: Listener, subject: Subject & { head: BranchHead | null }, now: number): Message | null {
+function newsOf({ rule, told }: Listener, subject: RememberedGitRepo & { head: BranchHead | null }, now: number): Message | null {
   const { gitRepo, memory, head } = subject;
   const shown = memory.key?.commit ?? "";
   const content = { target: "", gitRepo, key: memory.key };

@@ -2,14 +2,14 @@ import { hash } from "node:crypto";
 import { limits } from "../../limits.ts";
 import type { RolloutMemory } from "../tracking/memory.ts";
 import type { Failure, Reason } from "../rollout.ts";
-import type { Subject } from "../scope.ts";
+import type { GitRepoToJudge } from "../scope.ts";
 import { isCloneError } from "../../fleet/errors/job-error.ts";
 
 /**
  * True if Fleet cannot read the repository, and the bundles have the commit from an earlier attempt. After a mistyped `revision`
  * or `branch`, Fleet names the failing Job after the commit that runs (fleet-facts §1.5). That commit is not at fault.
  */
-export function isUnreadable({ view: { gitRepo, bundles }, memory }: Subject): boolean {
+export function isUnreadable({ view: { gitRepo, bundles }, memory }: GitRepoToJudge): boolean {
   if (gitRepo.gitPolling?.status !== "False" && !isCloneError(memory.job.message)) return false;
   return bundles.size > 0 && [...bundles.values()].every((it) => it.commit === memory.key?.commit);
 }
@@ -18,13 +18,13 @@ export function isUnreadable({ view: { gitRepo, bundles }, memory }: Subject): b
  * True if some Bundles have the commit although its Job has failed. Fleet 0.17 writes the readable ones first (fleet-facts §1.1),
  * and before a forced sync an earlier Job has written them all. The failure is no verdict on these Bundles.
  */
-export function isWrittenBesideFailure({ view, memory }: Subject): boolean {
+export function isWrittenBesideFailure({ view, memory }: GitRepoToJudge): boolean {
   if (memory.job.outcome !== "failed" || isCloneError(memory.job.message)) return false;
   return [...view.bundles.values()].some((it) => it.commit === memory.key?.commit);
 }
 
 /** The failure of a Job whose grace is over. All `reasons` have the code "JobFailed". */
-export function jobFailure({ memory }: Subject, reasons: readonly Reason[]): Failure {
+export function jobFailure({ memory }: GitRepoToJudge, reasons: readonly Reason[]): Failure {
   const message = reasons.find((it) => it.message !== "")?.message ?? "";
   // The Job deletes the bundles that it no longer finds, before it fails.
   const uninstalled = [...memory.removed.bundles].filter((it) => !memory.bundlesByName.has(it)).sort();

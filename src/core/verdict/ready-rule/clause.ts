@@ -4,7 +4,7 @@ import type { ReasonCode } from "../reasons/reason-codes.ts";
  * A part of the rule that decides when a commit is deployed: its clauses in order, by their names in fleet-facts §1.3. A clause
  * returns null if it holds, and else why not. They have names so that a test can omit one and show why it is needed.
  */
-export type Clauses<Subject> = Readonly<Record<string, (subject: Subject) => Broken | null>>;
+export type Clauses<Checked> = Readonly<Record<string, (subject: Checked) => Broken | null>>;
 
 export interface Broken {
   readonly code: ReasonCode;
@@ -17,7 +17,7 @@ export function broken(code: ReasonCode, message = ""): Broken {
 }
 
 /** The first clause that does not hold; null if all do. */
-export function firstBroken<Subject>(clauses: Clauses<Subject>, subject: Subject): Broken | null {
+export function firstBroken<Checked>(clauses: Clauses<Checked>, subject: Checked): Broken | null {
   for (const clause of Object.values(clauses)) {
     const found = clause(subject);
     if (found !== null) return found;
@@ -25,7 +25,7 @@ export function firstBroken<Subject>(clauses: Clauses<Subject>, subject: Subject
   return null;
 }
 
-export function allBroken<Subject>(clauses: Clauses<Subject>, subject: Subject): Broken[] {
+export function allBroken<Checked>(clauses: Clauses<Checked>, subject: Checked): Broken[] {
   return Object.values(clauses)
     .map((clause) => clause(subject))
     .filter((it) => it !== null);

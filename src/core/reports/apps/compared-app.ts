@@ -11,7 +11,7 @@ import { type AppChange, type AppPass, nextRecord, placeOf, recordOf } from "./a
 import type { RecordInStream } from "./app-records.ts";
 
 /** One app as it is now, beside what the receiver knows of it. */
-export interface Subject {
+export interface ComparedApp {
   readonly bundle: TargetBundle;
   readonly health: AppHealth;
   readonly before: RecordInStream | undefined;
@@ -21,7 +21,7 @@ export interface Subject {
   readonly isNew: boolean;
 }
 
-export function subjectOf(bundle: TargetBundle, pass: AppPass): Subject {
+export function comparedAppOf(bundle: TargetBundle, pass: AppPass): ComparedApp {
   const before = recordOf({ bundle, pass });
   const told = before?.record.isGone === true ? undefined : before?.record;
   const health = healthOf(bundle, pass.rollout);
@@ -36,7 +36,7 @@ export function hasNewContent({ facts, changedBy }: TargetBundle, ran: BundleFac
 }
 
 /** True if a forced sync explains all that differs from the content that ran. */
-export function isOnlyForced({ bundle, told }: Pick<Subject, "bundle" | "told">, pass: AppPass): boolean {
+export function isOnlyForced({ bundle, told }: Pick<ComparedApp, "bundle" | "told">, pass: AppPass): boolean {
   if (!pass.isForced || told?.ran === undefined || told.underWay !== undefined) return false;
   const [files, filesBefore] = [bundle.facts, told.ran].map((it) => it.digest && readDigest(it.digest).files);
   return (files === undefined || files === filesBefore) && untoldEntries({ bundle, told }, pass).length === 0;
@@ -54,11 +54,11 @@ export function differenceSince(stamp: string, bundle: TargetBundle): ReturnType
 }
 
 /** A change that is due, and that leaves the app's record as it is. Callers add what their event changes. */
-export function changeTo(event: AppEvent, subject: Subject, pass: AppPass): AppChange {
-  const { bundle, before, isNew } = subject;
+export function changeTo(event: AppEvent, compared: ComparedApp, pass: AppPass): AppChange {
+  const { bundle, before, isNew } = compared;
   const after = nextRecord(before, placeOf({ bundle, pass }));
-  const entries = untoldEntries(subject, pass);
-  const cause = causeOf(event, subject, entries);
+  const entries = untoldEntries(compared, pass);
+  const cause = causeOf(event, compared, entries);
   return { event, before, pass, after, cause, timing: "due", entries, changedBy: isNew ? unlistedCommit(bundle, pass) : "" };
 }
 
@@ -70,7 +70,7 @@ function unlistedCommit({ changedBy, facts }: TargetBundle, { stream }: AppPass)
 
 /** The landings that have changed the app since it last ran well, without those that were undone, or lost lines after trouble. */
 function untoldEntries(
-  { bundle, told }: Pick<Subject, "bundle" | "told">,
+  { bundle, told }: Pick<ComparedApp, "bundle" | "told">,
   { entriesOf, targetBundles, rollout }: AppPass,
 ): readonly Entry[] {
   // A landing that is not matched to bundles counts for all apps that existed when it came.
@@ -87,7 +87,7 @@ function untoldEntries(
 /**
  * The value of `AppChange.cause`. Apps that no commit has changed fail for one reason if the same clusters show the same symptom.
  */
-function causeOf(event: AppEvent, { bundle, health, isNew }: Subject, entries: readonly Entry[]): string {
+function causeOf(event: AppEvent, { bundle, health, isNew }: ComparedApp, entries: readonly Entry[]): string {
   if (event === "AppRecovered") return "";
   const ofChange = entries.map(idOf).join() || bundle.changedBy;
   if (event !== "AppFailed" && event !== "AppWarning") return ofChange;
