@@ -6,9 +6,10 @@ import { isHistory } from "../notification/resolving/context-conflicts.ts";
 import type { Rule } from "../notification/rule.ts";
 import { type CoreState, recheckRules, stagingOf } from "../state/core-state.ts";
 import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
-import { withStageTargets } from "../state/staging.ts";
+import { type Staging, withStageTargets } from "../state/staging.ts";
 
-// No receiver knows the key of a history, so each stage that clusters give gets one, as if `targets` listed that stage.
+// A history is kept for each stage that the clusters give, as if `targets` listed those stages. Other destinations cannot be divided
+// like this, because their receivers know a stream by its name, such as the context of a status.
 
 /** Replaces each history of the unnamed target by one for each stage. The view's GitRepo has the names of its apps. */
 export function withStageHistories(state: CoreState, view: GitRepoView, rules: readonly Rule[]): readonly Rule[] {
@@ -19,31 +20,41 @@ function byStage(state: CoreState, view: GitRepoView, rule: Rule): readonly Rule
   const staging = stagingOf(state, view, rule.targets);
   if (staging.isNamed) return [rule];
   const kept = keptTargets(state, view.gitRepo, rule);
-  // A stage that has lost its last BundleDeployment must still get its removal, or the failure that took it away.
-  const vacant = kept.filter((it) => it !== "" && !staging.clusterStages.includes(it) && staging.namespaceStages().has(it));
-  const stages = [...staging.clusterStages, ...vacant].sort(byStageOrder);
-  // A history that exists goes on for as long as it has only one stage.
-  const goesOn = kept.includes("") && staging.onlyStage !== undefined && stages.length === 1 && rule.targets.targets.length === 1;
-  // A new GitRepo's history waits for its first clusters, or it would end a moment after it began.
-  const isNew = kept.length === 0 && view.bundleDeployments.size === 0 && [...staging.namespaceStages()].some(Boolean);
-  if (goesOn || (stages.length === 0 && !isNew)) return [rule];
+  const stages = [...staging.clusterStages, ...vacatedStages(kept, staging)].sort(byStageOrder);
+
+  // An undivided history that exists goes on for as long as all its clusters have one stage.
+  const hasOneStage = staging.onlyStage !== undefined && stages.length === 1 && rule.targets.targets.length === 1;
+  if (hasOneStage && kept.includes("")) return [rule];
+  // A new GitRepo has no clusters yet. If they may bring stages, an undivided history would end a moment after it began.
+  const isNew = kept.length === 0 && view.bundleDeployments.size === 0;
+  const awaitsStages = isNew && [...staging.namespaceStages()].some((it) => it !== "");
+  if (stages.length === 0 && !awaitsStages) return [rule];
+
   const targets = withStageTargets(rule.targets, stages);
-  return [...stages, ...(staging.needsUnnamedTarget ? [""] : [])].map((target) => ({ ...rule, target, targets }));
+  const names = staging.needsUnnamedTarget ? [...stages, ""] : stages;
+  return names.map((target) => ({ ...rule, target, targets }));
 }
 
-/** The targets for which the rule's destination keeps a history of the GitRepo, without those that the Notification names. */
+/** The kept stages that have lost their last BundleDeployment. Each must still get its removal, or the failure that caused it. */
+function vacatedStages(kept: readonly string[], staging: Staging): readonly string[] {
+  return kept.filter((it) => it !== "" && !staging.clusterStages.includes(it) && staging.namespaceStages().has(it));
+}
+
+/** The stages for which the rule's destination keeps a history of the GitRepo now. "" stands for an undivided history. */
 function keptTargets({ delivery }: CoreState, { namespace, name }: GitRepoRecord, rule: Rule): readonly string[] {
-  return streamsNamed(delivery, `${namespace}/${name}`).flatMap(({ identity, orphanedFor }) => {
-    const { target, subject } = identity;
-    const isKept = subject === "" && orphanedFor !== "unreported" && isRuleOf(rule, { ...identity, target: "" });
-    return isKept && (target === "" || rule.targets.targets.every((it) => it.name !== target)) ? target : [];
-  });
+  const isNamedInNotification = (target: string) => target !== "" && rule.targets.targets.some((it) => it.name === target);
+  return streamsNamed(delivery, `${namespace}/${name}`)
+    .filter(({ identity, orphanedFor }) => identity.subject === "" && orphanedFor !== "unreported")
+    .filter(({ identity }) => isRuleOf(rule, { ...identity, target: "" }))
+    .map(({ identity }) => identity.target)
+    .filter((target) => !isNamedInNotification(target));
 }
 
-/** Has the GitRepo's streams checked if its histories have other stages than before. */
+/** Remembers the stages of the GitRepo's histories. If they have changed, its streams are checked, so that those of former stages end. */
 export function noteStageHistories(state: CoreState, gitRepo: GitRepoRecord, rules: readonly Rule[]): void {
-  const text = rules.flatMap((it) => (it.targets.written === undefined ? [] : `${it.target}\n`)).join("");
-  if (text === (state.historyStages.get(gitRepo.uid) ?? "")) return;
-  state.historyStages.set(gitRepo.uid, text);
+  const ofStages = rules.filter((it) => it.targets.written !== undefined);
+  const stages = ofStages.map((it) => `${it.target}\n`).join("");
+  if (stages === (state.historyStages.get(gitRepo.uid) ?? "")) return;
+  state.historyStages.set(gitRepo.uid, stages);
   recheckRules(state, gitRepo);
 }

@@ -9,24 +9,24 @@ import { withCommitInDoubt } from "../verdict/blanks.ts";
  * shows the former repository's commit until the next poll, and may even make a Job for it (fleet-facts §1.5).
  */
 export function withoutForeignCommit(memory: RolloutMemory, rollout: Rollout): Rollout {
-  const { gitRepo, key } = rollout;
   const { shown } = memory;
-  const repository = repositoryKeyOf(gitRepo.repo);
-  if (shown?.repository !== repository && mayBeOfAnother(rollout, shown)) {
-    if (shown !== null) noteShown(memory, { ...shown, repository: null });
-    return withCommitInDoubt(rollout);
+  const repository = repositoryKeyOf(rollout.gitRepo.repo);
+  if (shown?.repository === repository || isOfCurrentRepository(rollout, shown)) {
+    noteShown(memory, { commit: rollout.key.commit, repository });
+    return rollout;
   }
-  noteShown(memory, { commit: key.commit, repository });
-  return rollout;
+  // The repository is forgotten, so that the doubt lasts even if `spec.repo` is changed back.
+  if (shown !== null) noteShown(memory, { ...shown, repository: null });
+  return withCommitInDoubt(rollout);
 }
 
-/**
- * True if the commit may belong to another repository. A ready rollout has confirmed its commit. Otherwise Fleet must have
- * observed the current spec, or the rollout must have failed: a refused commit was polled. If the former repository showed the
- * same commit, Fleet must also be known to want it (`wanted`).
- */
-function mayBeOfAnother({ gitRepo, key, phase, wanted }: Rollout, shown: ShownCommit | null): boolean {
-  if (phase === "ready") return false;
-  const isObserved = phase === "failed" || gitRepo.observedGeneration === gitRepo.generation;
-  return !isObserved || (key.commit === shown?.commit && !wanted);
+/** True if Fleet's objects prove that the commit is from the repository in the spec. `shown` is the last commit that was not hidden. */
+function isOfCurrentRepository({ gitRepo, key, phase, wanted }: Rollout, shown: ShownCommit | null): boolean {
+  // A ready rollout has confirmed its commit.
+  if (phase === "ready") return true;
+  // Fleet does not observe a spec whose commit it refuses, but it has polled that commit.
+  const hasReadSpec = gitRepo.observedGeneration === gitRepo.generation || phase === "failed";
+  // Both repositories may have the same commit. That one counts only if Fleet is known to want it.
+  const isLeftOver = key.commit === shown?.commit && !wanted;
+  return hasReadSpec && !isLeftOver;
 }
