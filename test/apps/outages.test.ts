@@ -232,7 +232,7 @@ test("the end of a Job's failure says that, and nothing of an app that is still 
   const { sha } = await it.merge("Correction", { "apps/pay/fleet.yaml": "{}\n" }, failsMs);
   expect([it.chat(), it.openAlerts(), it.gauge()]).toEqual([
     ["prod", "staging"].map(
-      (stage) => `▶️ Fleet applies commits for pay again in ${stage} · Fleet has applied ${sha.slice(0, 7)}`,
+      (stage) => `▶️ Deployments of pay are no longer blocked in ${stage} · Fleet has applied ${sha.slice(0, 7)}`,
     ),
     ["prod/pay"],
     ["prod pay down"],

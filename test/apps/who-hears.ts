@@ -85,7 +85,7 @@ export const rows: Readonly<Record<string, readonly Step[]>> = {
   ],
   "Fleet's Job fails": [
     [doing((it) => failJobs(it, "serverDown"), 5), ["❌ charts.example.com blocks the deployments of 2 GitRepos"], 1],
-    [doing((it) => failJobs(it, null), 3), ["▶️ Fleet applies commits for cart and pay again in dev and prod"], 0],
+    [doing((it) => failJobs(it, null), 3), ["▶️ Deployments of cart and pay are no longer blocked in dev and prod"], 0],
   ],
   "Fleet's controller is down": [
     [
@@ -96,7 +96,7 @@ export const rows: Readonly<Record<string, readonly Step[]>> = {
     [doing((it) => it.raise("cart", 0), 15), [], 0],
     [
       doing((it) => it.fleet.mishaps.setControllerDown(false), 4),
-      [/^▶️ Fleet applies commits for cart and pay again/, /^✅ pay 1 → 2 is deployed/, /^✅ cart 1 → 3 is deployed/],
+      [/^▶️ Deployments of cart and pay are no longer blocked/, /^✅ pay 1 → 2 is deployed/, /^✅ cart 1 → 3 is deployed/],
       0,
     ],
   ],

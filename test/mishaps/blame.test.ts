@@ -75,7 +75,7 @@ describe.each(["0.16", "0.17"] as const)("forced-sync on Fleet %s", (fleetVersio
     it.setChartFault(null);
     it.forceSync();
     await it.pass();
-    expect([it.headlines(), it.openAlerts()]).toEqual([["▶️ Fleet applies commits for cache again in dev and prod"], []]);
+    expect([it.headlines(), it.openAlerts()]).toEqual([["▶️ Deployments of cache are no longer blocked in dev and prod"], []]);
   });
 
   test("a healthy one says nothing, although Fleet loses the field that shows it", async () => {

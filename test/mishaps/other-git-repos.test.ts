@@ -29,7 +29,7 @@ test.each(["Force Update", "a commit"])("other-gitrepo: cart hears nothing of pa
   for (const { number } of it.merges) expect(it.comment(number) + (await it.toldTo(number)).join()).not.toMatch(/pay|No changes/);
   expect([it.comment(2), it.openAlerts()]).toEqual(["", []]);
   expect(it.chat().filter((text) => text.includes("pay"))).toEqual([
-    expect.stringMatching(/^▶️ Fleet applies commits for pay again in dev and prod · [^·<]*$/),
+    expect.stringMatching(/^▶️ Deployments of pay are no longer blocked in dev and prod · [^·<]*$/),
     expect.stringMatching(/^❌ Deployments of pay are blocked in dev and prod · [^·<]*$/),
   ]);
 });

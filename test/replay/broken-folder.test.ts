@@ -13,7 +13,7 @@ test("behind: a Fleet that deploys past a broken folder fails only the change th
     "❌ Deployments of web are blocked in dev",
     "✅ catalog 1.0.0 → 1.1.0 (set in values) is deployed to dev",
     "✅ search 1.0.0 → 1.1.0 is deployed to dev",
-    "▶️ Fleet applies commits for web again in dev",
+    "▶️ Deployments of web are no longer blocked in dev",
   ]);
   expect([1, 2, 3, 4].map((it) => headlines(`comment #${it}`))).toEqual([
     ["❌ web failed in dev", "↩️ This change of web was reverted in dev by #4"],

@@ -12,7 +12,7 @@ test("chart: the server of cache's chart is down, so cache fails and holds two c
   expect(headlines(texts("slack")).slice(1)).toEqual([
     "✅ cart 1.0.0 → 1.1.0 is deployed to prod",
     "❌ Deployments of cache are blocked in prod",
-    "▶️ Fleet applies commits for cache again in prod",
+    "▶️ Deployments of cache are no longer blocked in prod",
     "✅ cart 1.1.0 → 1.2.0 is deployed to prod",
     "✅ pay 1.0.0 → 1.1.0 is deployed to prod",
   ]);

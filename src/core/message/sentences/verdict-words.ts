@@ -60,7 +60,7 @@ export const verdictWords = {
   recoveredButEdited: words("⚠️", "Recovered", ["has stopped failing", "have stopped failing", "in"]),
   crashEnded: words("✅", "Recovered", ["has stopped crashing", "have stopped crashing", "in"]),
   restored: words("✅", "Recovered", ["has all its Pods again", "have all their Pods again", "in"]),
-  unblocked: words("▶️", "Fleet applies commits", ["again", "again", "in"]),
+  unblocked: words("▶️", "Deployments", ["are no longer blocked", "are no longer blocked", "in"]),
 
   // The change is no longer there.
   reverted: words("↩️", "Reverted", ["was reverted", "were reverted", "in"]),

@@ -102,7 +102,7 @@ function removalIn(message: Message): AppVerdict {
 function recoveryIn({ appNews }: Message): Omit<AppVerdict, "count"> & { readonly count?: 0 } {
   // The end of a failure of the whole GitRepo says nothing about the health of any app.
   if (appNews?.listed[0]?.bundle === wholeGitRepo)
-    return { kind: "unblocked", prefix: `${verdictWords.unblocked.label} for `, count: 0 };
+    return { kind: "unblocked", prefix: `${verdictWords.unblocked.label} of `, count: 0 };
   // The edit may have scaled the app to 0, so the text does not say that it runs.
   if (appNews?.isStillEdited === true) return { kind: "recoveredButEdited", rest: ", but still differs from git" };
   if (appNews?.isReduced === true) return { kind: "restored" };
