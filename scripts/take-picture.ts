@@ -19,18 +19,17 @@ async function play(stage: Stage, start: number, end: number): Promise<void> {
   await playStory(stage.world, story.slice(start, end), { onStep: (title) => stage.page?.step(title), patienceMs, signal });
 }
 
-/** The first screen, while a change runs in staging and production waits for it. */
+/** The first screen, after a change has been deployed. */
 async function takeDemo(page: Page): Promise<void> {
-  await page.locator("#pull .comment", { hasText: "is deployed to staging;" }).waitFor();
+  await page.locator("#pull .comment", { hasText: "is deployed to staging and production" }).waitFor();
   await page.locator("#chat", { hasText: "2.4.1 is deployed to staging" }).waitFor();
   const controls = await page.locator("#controls").boundingBox();
   const clip = { x: 0, y: 0, width: 1_240, height: (controls?.y ?? 0) + (controls?.height ?? 0) - 1 };
   await page.screenshot({ path: join(pictures, "demo.png"), clip });
 }
 
-/** The channel, cropped to two messages about production: a deployment and a failure. */
+/** The channel, cropped to two messages: a deployment and a failure. */
 async function takeChat(page: Page): Promise<void> {
-  await page.locator("#chat", { hasText: "failed in production" }).waitFor();
   await page.locator("#chat", { hasText: "failed in staging" }).waitFor();
   await page.locator("#chat").evaluate((chat) => {
     for (const it of chat.querySelectorAll(".message")) {
@@ -48,9 +47,9 @@ try {
   try {
     const page = await browser.context.newPage();
     await page.goto(stage.page?.url ?? "");
-    await play(stage, 0, 2);
+    await play(stage, 0, 3);
     await takeDemo(page);
-    await play(stage, 2, 4);
+    await play(stage, 3, 4);
     await page.setViewportSize({ width: 800, height: 900 });
     await takeChat(page);
   } finally {

@@ -55,8 +55,8 @@ export interface FleetView {
 export interface ClusterView {
   readonly name: string;
   readonly stage: string;
-  /** "unwell": a resource is unhealthy or differs from its manifest. */
-  readonly state: "offline" | "unwell" | "behind" | "healthy";
+  /** "unhealthy": a resource is not ready, or differs from its manifest. */
+  readonly state: "offline" | "unhealthy" | "behind" | "healthy";
   /** The apps that it does not run as they are in the commit that Fleet shows. */
   readonly behind: readonly string[];
   /** What really runs there, such as "web 2.4.1". */
@@ -68,6 +68,8 @@ export interface PullRequestView {
   readonly title: string;
   readonly author: string;
   readonly mergeCommitSha: string | null;
+  /** The status of the merge commit. The head commit gets only outcomes, so a rollout's progress shows only here. */
+  readonly mergeStatus: StatusView | null;
   /** Those of its head commit. */
   readonly statuses: readonly StatusView[];
   readonly comments: readonly CommentView[];

@@ -4,7 +4,16 @@ import type { PullRequest } from "../world/github-pull-request.ts";
 import { slackTexts } from "../story/slack-message.ts";
 import { manifestWorkloads } from "../world/manifest-workloads.ts";
 import { commentNodes } from "./comment-nodes.ts";
-import type { ChatMessageView, ClusterView, CommitView, DemoView, FleetView, PullRequestView, WebhookView } from "./demo-view.ts";
+import type {
+  ChatMessageView,
+  ClusterView,
+  CommitView,
+  DemoView,
+  FleetView,
+  PullRequestView,
+  StatusView,
+  WebhookView,
+} from "./demo-view.ts";
 import { gateContext } from "../story/gate-step.ts";
 import { headOf, type Observed, pinnedTo, statusesOf, subjectOf } from "./observed.ts";
 import { observePromises, observeWords } from "./observe-promises.ts";
@@ -60,9 +69,14 @@ function commits({ world, startMs }: Observed): readonly CommitView[] {
       pullRequest: pullRequests.find(({ mergeCommitSha }) => mergeCommitSha === sha)?.number ?? null,
       isHead: sha === head,
       isOnBranch: onBranch.has(sha),
-      status: statusesOf(world, sha).find((it) => it.context !== gateContext) ?? null,
+      status: ownStatusOf(world, sha),
       gate: statusesOf(world, sha).find((it) => it.context === gateContext) ?? null,
     }));
+}
+
+/** The commit's status that is not the gate's. */
+function ownStatusOf(world: DemoWorld, sha: string): StatusView | null {
+  return statusesOf(world, sha).find((it) => it.context !== gateContext) ?? null;
 }
 
 function fleet(world: DemoWorld): FleetView {
@@ -77,7 +91,7 @@ function cluster(world: DemoWorld, name: (typeof demoNames.clusters)[number]): C
   const behind = world.appsBehind(name, fleet(world).commit);
   const known = { name, stage: demoNames.stages[name], apps, behind };
   if (!world.fleet.isOnline(name)) return { ...known, state: "offline" };
-  if (live.some(({ isHealthy, isWhole }) => !isHealthy || !isWhole)) return { ...known, state: "unwell" };
+  if (live.some(({ isHealthy, isWhole }) => !isHealthy || !isWhole)) return { ...known, state: "unhealthy" };
   return { ...known, state: live.length > 0 && behind.length === 0 ? "healthy" : "behind" };
 }
 
@@ -88,6 +102,7 @@ function pullRequest({ world, startMs }: Observed, it: PullRequest): PullRequest
     title,
     author: author.login,
     mergeCommitSha,
+    mergeStatus: mergeCommitSha === null ? null : ownStatusOf(world, mergeCommitSha),
     statuses: statusesOf(world, headSha),
     comments: world.gitHub.comments(demoNames.repository, number).map(({ author, body, createdMs, updatedMs }) => ({
       author: author.login,

@@ -2,11 +2,11 @@ import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { kinds } from "../world/kubernetes-kind.ts";
 
 /** The destinations that the chart installs with `recommended=byApp`. They are written out, because the npm package has no chart. */
-const installed = {
-  status: { name: "status", unchanged: "skip", github: { commitStatus: { scope: "apps" } } },
-  comment: { name: "pr", unchanged: "skip", github: { pullRequestComment: { announceFailures: true } } },
-  history: { name: "history", history: {} },
-};
+const installed = [
+  { name: "status", unchanged: "skip", github: { commitStatus: { scope: "apps" } } },
+  { name: "pr", unchanged: "skip", github: { pullRequestComment: { announceFailures: true } } },
+  { name: "history", history: {} },
+];
 
 /** The waits are short, because people watch. The defaults are right for a real cluster. */
 export const demoWaits = { settleMs: 500, errorGraceMs: 10_000 } as const;
@@ -17,41 +17,20 @@ export const demoJudging = {
   maxOffline: 1,
 };
 
-/**
- * Applies the README's install with its Slack preset, and two webhooks that prove the promises.
- *
- * The comment, Slack and the history have the stages as `targets`, so they tell of staging while production still waits. The
- * status and the webhooks are about all clusters, because the proof compares them with Fleet's `Ready`, which is too.
- */
+/** Applies the README's install with its Slack preset, and two webhooks that prove the promises. */
 export function demoNotification({ objects, urls }: DemoWorld): void {
-  const { namespace, stages } = demoNames;
+  const { namespace } = demoNames;
   const secret = {
     metadata: { name: "slack", namespace, labels: { "signalman.dev/secret": "true" } },
     data: { url: btoa(`${urls.slack}/services/deploys`) },
   };
   objects.create(kinds.secret, secret, { nowMs: Date.now() });
-  const apply = (name: string, spec: object) =>
-    objects.create(
-      kinds.notification,
-      { metadata: { name, namespace }, spec: { ...demoJudging, ...spec } },
-      { nowMs: Date.now() },
-    );
-  apply("deployments", {
-    destinations: [
-      installed.status,
-      { name: "events", webhook: { url: `${urls.receiver}/deploys` } },
-      { name: "on-call", events: ["AppFailed", "AppRecovered", "AppRemoved"], webhook: { url: `${urls.receiver}/alerts` } },
-    ],
-  });
-  apply("stages", {
-    targets: [...new Set(Object.values(stages))].map((env) => ({
-      name: env,
-      match: { clusterSelector: { matchLabels: { env } } },
-    })),
-    destinations: [
-      installed.comment,
-      installed.history,
-      { name: "slack", webhook: { preset: "slack", urlSecretRef: { name: "slack", key: "url" } } },
-    ],
-  });
+  const destinations = [
+    ...installed,
+    { name: "slack", webhook: { preset: "slack", urlSecretRef: { name: "slack", key: "url" } } },
+    { name: "events", webhook: { url: `${urls.receiver}/deploys` } },
+    { name: "on-call", events: ["AppFailed", "AppRecovered", "AppRemoved"], webhook: { url: `${urls.receiver}/alerts` } },
+  ];
+  const notification = { metadata: { name: "deployments", namespace }, spec: { ...demoJudging, destinations } };
+  objects.create(kinds.notification, notification, { nowMs: Date.now() });
 }

@@ -79,9 +79,10 @@ describe("the world of the demo", () => {
   });
 });
 
-test("the demo has the destinations of the README's install, and its Slack preset, and writes nothing else to GitHub", () => {
+test("the demo has the destinations of the README's install, and its Slack preset, has no targets, and writes nothing else to GitHub", () => {
   demoNotification(world);
   const specs = world.objects.list(kinds.notification).items.map((it) => it.spec as { destinations: object[] });
+  expect(specs).not.toContainEqual(expect.objectContaining({ targets: expect.anything() as unknown }));
   const destinations = specs.flatMap((it) => it.destinations);
   const same = destinations.filter((it) => /"(?:github|history)":/.test(JSON.stringify(it)));
   expect(same).toEqual(readmeInstall().spec.destinations);

@@ -1,6 +1,6 @@
 import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { workload } from "../world/fleet-tree-of-files.ts";
-import { deployed, expectChat, expectComment, expectEvent, expectStatus } from "./expectation.ts";
+import { deployed, expectChat, expectClusters, expectComment, expectEvent, expectStatus } from "./expectation.ts";
 import type { StoryStep } from "./play-story.ts";
 
 type Merged = Awaited<ReturnType<DemoWorld["mergeChange"]>>;
@@ -50,21 +50,16 @@ function firstDeployment(opened: Opened): StoryStep {
 function throughTheStages(opened: Opened): readonly StoryStep[] {
   return [
     {
-      title: "A pull request is merged. It reaches staging first",
-      readingMs: 8_000,
+      title: "A pull request is merged. It reaches staging first, and its status stays pending",
+      readingMs: 6_000,
       act: async (world) => {
         keepBusy(world, "lisbon", "tokyo");
         opened.pullRequest = await world.mergeChange("Show prices", { ...prices("{ tea: 3 }"), ...web("2.4.1") });
-        const { number, sha } = opened.pullRequest;
-        return [
-          expectStatus(sha, "pending", /./),
-          expectComment(number, /web 2.4.1 is deployed to staging; production is /),
-          expectChat(/^✅ web 2.4.0 → 2.4.1 is deployed to staging$/m),
-        ];
+        return [expectStatus(opened.pullRequest.sha, "pending", /./), expectClusters(opened.pullRequest.sha, 1)];
       },
     },
     {
-      title: "It reaches production. Signalman edits its comment, and tells Slack",
+      title: "It reaches production. Signalman comments on the pull request, and tells Slack",
       readingMs: 8_000,
       act: async (world) => {
         keepBusy(world);
@@ -72,7 +67,7 @@ function throughTheStages(opened: Opened): readonly StoryStep[] {
         return [
           ...[sha, headSha].map((it) => expectStatus(it, "success", deployed("web 2.4.1"))),
           expectComment(number, /✅ web 2.4.1 is deployed to staging and production.* image web `2.4.0` → `2.4.1`/s),
-          expectChat(/^✅ web 2.4.0 → 2.4.1 is deployed to production$/m),
+          expectChat(/^✅ web 2.4.0 → 2.4.1 is deployed to staging and production$/m),
           expectEvent("GitRepoReady", sha),
         ];
       },
@@ -82,7 +77,7 @@ function throughTheStages(opened: Opened): readonly StoryStep[] {
 
 function breakingChange(opened: Opened): readonly StoryStep[] {
   const title = "Rename the labels of web";
-  const failedIn = (stages: string) => new RegExp(`❌ web .*2.5.0 failed in ${stages}\\n.*field is immutable`, "s");
+  const failed = /❌ web .*2.5.0 failed in staging and production\n.*field is immutable/s;
   let broken = 0;
   return [
     {
@@ -91,11 +86,7 @@ function breakingChange(opened: Opened): readonly StoryStep[] {
       act: async (world) => {
         const { number, sha } = await world.mergeChange(title, web("2.5.0", "  selector: changed\n"));
         broken = number;
-        return [
-          expectStatus(sha, "failure", /field is immutable/),
-          expectComment(number, failedIn("staging and production")),
-          ...["staging", "production"].map((it) => expectChat(failedIn(it))),
-        ];
+        return [expectStatus(sha, "failure", /field is immutable/), expectComment(number, failed), expectChat(failed)];
       },
     },
     {
@@ -106,7 +97,7 @@ function breakingChange(opened: Opened): readonly StoryStep[] {
         opened.last = sha;
         return [
           expectStatus(sha, "success", deployed("web 2.4.1")),
-          expectChat(/has stopped failing in production/),
+          expectChat(/has stopped failing in staging and production/),
           expectEvent("GitRepoReady", sha),
         ];
       },

@@ -53,9 +53,9 @@ function visibleShare(place: Locator): Promise<number> {
   );
 }
 
-async function firstScreenShows(comment: RegExp, message: RegExp): Promise<void> {
-  const [written, newest] = [page.locator("#pull .comment"), page.locator("#chat .message").last()];
-  await shows(written, comment);
+async function firstScreenShows(onPullRequest: RegExp, message: RegExp): Promise<void> {
+  const [written, newest] = [page.locator("#pull section"), page.locator("#chat .message").last()];
+  await shows(written, onPullRequest);
   await shows(newest, message);
   for (const screen of screens) {
     await page.setViewportSize(screen);
@@ -77,18 +77,19 @@ describe("the first screen, on a phone and on a desktop", () => {
     await boardShows(/staging production .*cart .*1\.7\.2 .*1\.7\.2/);
   });
 
-  test("shows a change in staging while production waits", async () => {
+  test("shows the pending status while production waits", async () => {
     await play(story.slice(1, 2));
-    await firstScreenShows(
-      /staging ✅ Deployed 1\/1 production ⏳/,
-      /web 2.4.0 → 2.4.1 is deployed to staging Show prices by ada/,
-    );
-    await shows(page.locator("#clusters"), /berlin staging healthy .*web 2.4.1 lisbon production behind with web .*web 2.4.0/);
+    await firstScreenShows(/^Merged as \w{7} .*fleet\/fleet-default\/shop — \w/, /web 2.4.0 are deployed/);
+    expect(await page.locator("#pull .mark.pending").count()).toBe(1);
+    await shows(page.locator("#clusters"), /berlin staging healthy .*web 2.4.1 lisbon production waits for web .*web 2.4.0/);
   });
 
   test("then shows it in production", async () => {
     await play(story.slice(2, 3));
-    await firstScreenShows(/web 2.4.1 is deployed to staging and production/, /web 2.4.0 → 2.4.1 is deployed to production/);
+    await firstScreenShows(
+      /web 2.4.1 is deployed to staging and production/,
+      /web 2.4.0 → 2.4.1 is deployed to staging and production/,
+    );
   });
 
   test("then shows a change that breaks, with its cause", async () => {
@@ -113,7 +114,7 @@ describe("the first screen, on a phone and on a desktop", () => {
     await play(story.slice(4, 5));
     const title = "<img src=x onerror=alert(1)> *bold* <!channel>";
     await stage.world.mergeChange(title, { "cart/note.yaml": "kind: ConfigMap\n" });
-    await expect.poll(() => page.locator("#chat .link", { hasText: title }).count()).toBe(2);
+    await expect.poll(() => page.locator("#chat .link", { hasText: title }).count()).toBe(1);
     const got = stage.world.slack.accepted().map(({ body }) => slackText(body));
     const drawn = await page.locator("#chat .text").allTextContents();
     expect(drawn).toEqual(got.slice(-drawn.length));
@@ -133,13 +134,13 @@ describe("the page does not contradict itself:", () => {
     await play(sickAppSteps.slice(0, 2));
     await shows(page.locator(".showcase"), /Greet visitors.*All checks have passed/);
     expect(await page.locator(".showcase .mark:not(.success)").count()).toBe(0);
-    await shows(page.locator("#clusters"), /berlin staging behind with search/);
+    await shows(page.locator("#clusters"), /berlin staging waits for search/);
   });
 
-  test("an unwell cluster is red, and its switch is not green", async () => {
+  test("an unhealthy cluster is red, and its switch is not green", async () => {
     await play(sickAppSteps.slice(2, 3));
     const card = page.locator("#clusters li", { hasText: "tokyo" });
-    await shows(card, "unwell");
+    await shows(card, "unhealthy");
     // The page replaces its elements at each update, and one that was replaced has no colour. So all are read in one step.
     const colours = await page.evaluate(() => {
       const styleOf = (selector: string, text = "", part?: string) => {

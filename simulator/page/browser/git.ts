@@ -24,7 +24,7 @@ function cluster({ name, stage, state, behind, apps }: ClusterView): HTMLElement
     "li",
     { class: state },
     element("p", {}, element("strong", {}, name), " ", element("span", { class: "note" }, stage)),
-    element("p", { class: "state" }, state === "behind" && behind.length > 0 ? `behind with ${behind.join(", ")}` : state),
+    element("p", { class: "state" }, state === "behind" && behind.length > 0 ? `waits for ${behind.join(", ")}` : state),
     element("p", { class: "apps note" }, ...(apps.length === 0 ? ["nothing yet"] : apps).map((it) => element("span", {}, it))),
   );
 }

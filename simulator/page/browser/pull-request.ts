@@ -1,5 +1,5 @@
-import type { CommentView, MarkdownNode, PullRequestView } from "../demo-view.ts";
-import { element, mark, time } from "./element.ts";
+import type { CommentView, MarkdownNode, PullRequestView, StatusView } from "../demo-view.ts";
+import { element, mark, sha, time } from "./element.ts";
 
 /** A pull request as GitHub would show it: its title, and the comment that Signalman keeps up to date. */
 export function pullRequest(shown: PullRequestView | null): readonly HTMLElement[] {
@@ -15,8 +15,21 @@ export function pullRequest(shown: PullRequestView | null): readonly HTMLElement
       element("span", { class: isMerged ? "badge merged" : "badge" }, isMerged ? "Merged" : "Open"),
       element("span", { class: "note" }, `by ${author}`),
     ),
-    first === undefined ? element("p", { class: "empty" }, "Signalman comments when a stage has an outcome.") : comment(first),
+    ...(first === undefined ? beforeComment(shown) : [comment(first)]),
   ];
+}
+
+/** Until there is an outcome, only the merge commit's status shows how far the rollout is. */
+function beforeComment({ mergeCommitSha, mergeStatus }: PullRequestView): readonly HTMLElement[] {
+  const hint = element("p", { class: "empty" }, "Signalman comments when the change has an outcome.");
+  if (mergeCommitSha === null || mergeStatus === null) return [hint];
+  const box = element(
+    "section",
+    { class: `checks ${mergeStatus.state}`, "aria-label": "Status of the merge commit" },
+    element("p", { class: "headline" }, "Merged as ", sha(mergeCommitSha)),
+    element("ul", {}, statusRow(mergeStatus)),
+  );
+  return [box, hint];
 }
 
 /** The rest of a pull request: the comments that announce a failure, and its checks. */
@@ -62,18 +75,15 @@ const headlines: Readonly<Record<string, string>> = {
 
 function checks({ statuses }: PullRequestView): HTMLElement {
   const worst = ["failure", "error", "pending"].find((state) => statuses.some((it) => it.state === state)) ?? "success";
-  const rows = statuses.map(({ context, state, description }) =>
-    element(
-      "li",
-      {},
-      mark(state),
-      element("div", {}, element("strong", {}, context), element("span", { class: "note" }, ` — ${description}`)),
-    ),
-  );
   return element(
     "section",
     { class: `checks ${worst}`, "aria-label": "Checks" },
     element("p", { class: "headline" }, mark(worst), headlines[worst === "error" ? "failure" : worst] ?? ""),
-    element("ul", {}, ...rows),
+    element("ul", {}, ...statuses.map(statusRow)),
   );
+}
+
+function statusRow({ context, state, description }: StatusView): HTMLElement {
+  const text = element("div", {}, element("strong", {}, context), element("span", { class: "note" }, ` — ${description}`));
+  return element("li", {}, mark(state), text);
 }
