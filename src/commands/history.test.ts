@@ -69,7 +69,7 @@ test("tells a pull request that was overwritten from one that is in doubt", asyn
 test("without a name it lists every GitRepo, and with an object's name one target", async () => {
   const { shown } = await historyTerminal(stagedHistories);
   expect(await shown(history)).toMatchInlineSnapshot(`
-    "STARTED                  GITREPO  TARGET   COMMIT   OUTCOME   BRINGS  TITLE
+    "STARTED                  GITREPO  STAGE    COMMIT   OUTCOME   BRINGS  TITLE
     2026-11-02 22:00:00 UTC  pay      -        3ae9238  failed    #13     Rename web
       failed: 1/3 clusters failed: c1: spec.selector: field is immutable
     2026-11-02 21:00:00 UTC  shop     staging  224f844  deployed  #12     Add wish lists
@@ -93,7 +93,7 @@ test("--at says what ran then, and what was under way", async () => {
   const { shown } = await historyTerminal(stagedHistories);
   expect(await shown(history, "--at", "10m", "ago")).toMatchInlineSnapshot(`
     "At 2026-11-02 22:20:00 UTC, 10 min ago:
-    GITREPO  TARGET   RAN      SINCE                    STATE           TITLE
+    GITREPO  STAGE    RAN      SINCE                    STATE           TITLE
     pay      -        78b3ba1  2026-11-02 11:01:00 UTC  failed 3ae9238  Take cards
       some clusters may have run 3ae9238: 1/3 clusters failed: c1: spec.selector: field is immutable
     shop     staging  224f844  2026-11-02 21:01:00 UTC  deployed        Add wish lists
@@ -101,7 +101,7 @@ test("--at says what ran then, and what was under way", async () => {
   `);
   expect(await shown(history, "--at", "2026-11-02 10:30")).toMatchInlineSnapshot(`
     "At 2026-11-02 10:30:00 UTC, 12 h ago:
-    GITREPO  TARGET   RAN        SINCE                    STATE     TITLE
+    GITREPO  STAGE    RAN        SINCE                    STATE     TITLE
     pay      -        not known  -                        -
       the history begins at 2026-11-02 11:00:00 UTC
     shop     staging  0f98b1f    2026-11-02 10:01:00 UTC  deployed  Add search
@@ -114,8 +114,8 @@ test("times are read and shown in the reader's zone", async () => {
   vi.stubEnv("TZ", "Asia/Kolkata");
   expect(await shown(history, "shop.prod", "--at", "2026-11-03 00:00")).toMatchInlineSnapshot(`
     "At 2026-11-03 00:00:00 +05:30, 4 h ago:
-    TARGET  RAN      SINCE                       STATE     TITLE
-    prod    64d7d56  2026-11-02 23:31:00 +05:30  deployed  Cache prices"
+    STAGE  RAN      SINCE                       STATE     TITLE
+    prod   64d7d56  2026-11-02 23:31:00 +05:30  deployed  Cache prices"
   `);
 });
 

@@ -12,6 +12,7 @@ import {
   currentStates,
 } from "../core/history/rollout-history.ts";
 import { storedVersion } from "../core/fleet/stored-version.ts";
+import type { CauseFields } from "../core/message/sentences/cause-first.ts";
 
 const text = z.string();
 /** Bounded, because no date can be made of a greater number. */
@@ -27,6 +28,11 @@ const recognised = {
     .describe("The pinned tag, the charts' versions and the images' tags, as far as they are certain."),
   lastChange: change.optional().describe("The newest pull request or push that changed the target."),
 };
+
+const causeFields = z
+  .object({ error: text, places: text } satisfies Shape<CauseFields>)
+  .optional()
+  .describe("The end of cause: the words of Fleet or of the Pods, and the clusters in brackets.");
 
 const groups = z
   .array(z.object({ versions: z.array(storedVersion), clusters: z.array(text).optional() }))
@@ -78,6 +84,7 @@ export const rolloutHistorySpecSchema = z
         sinceMs: time,
         clusters: z.object({ total: z.number(), ready: z.number(), failed: z.number(), offline: z.number() }),
         cause: text,
+        causeFields,
         ...recognised,
         groups,
       } satisfies Shape<CurrentCommit>)
@@ -130,7 +137,16 @@ export const rareFieldsSchema = z.object({
   removedMs: time.optional(),
   wasFound: flag,
   rolledBackFrom: text.optional(),
-  failure: z.object({ sinceMs: time, untilMs: time.optional(), cause: text, error: text }).optional(),
+  failure: z
+    .object({
+      sinceMs: time,
+      untilMs: time.optional(),
+      cause: text,
+      causeFields,
+      error: text,
+      unreadApps: z.array(text).optional(),
+    })
+    .optional(),
   takenAway: z.array(takenAway).optional(),
   pushesTakenAway: z
     .array(

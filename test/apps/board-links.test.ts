@@ -113,6 +113,20 @@ test("the page of a failed Job names the app that Fleet cannot read", async () =
   expect([it.leadAt(it.lastLink()), it.leadAt(it.statusLink(sha))]).toEqual([lead, lead]);
 });
 
+test("a change that Fleet could not read stays a failure of its app, and of no other", async () => {
+  await using it = await start();
+  const typo = await it.merge("Typo", { "apps/wiki/fleet.yaml": "a: [\n" }, deploysMs);
+  await it.merge("Mend the typo", { "apps/wiki/fleet.yaml": "a: []\n" }, deploysMs);
+  const failuresOf = (app: string) => {
+    const view = viewAt({ app }, { apps: appsOf(it.stage.histories.all), present: nothingPresent, now: it.now() });
+    const [{ rollouts = [], figures = undefined } = {}] = view.kind === "app" ? view.stages : [];
+    return { count: figures?.failures, failed: rollouts.filter(({ outcome }) => outcome === "failed") };
+  };
+  const address = { app: "fleet-default/house", target: "staging", commit: typo.sha };
+  expect(failuresOf("wiki")).toMatchObject({ count: 1, failed: [{ address }] });
+  expect(failuresOf("cart")).toEqual({ count: 0, failed: [] });
+});
+
 test.each([
   ["its only Bundle", { files: apps("pay") }, "house"],
   [

@@ -61,7 +61,7 @@ test.each([
 test("history names the part of a stage that a rollout has changed", async () => {
   await using it = await startSites();
   await it.merge("Try mail", tags("mail", { mole: "1.1" }), deploysMs);
-  expect(columnsOf(it.history({ name: "mail", view: { width: 200 } }), "TARGET", "BRINGS")).toContain("prod (mole) | #1");
+  expect(columnsOf(it.history({ name: "mail", view: { width: 200 } }), "STAGE", "BRINGS")).toContain("prod (mole) | #1");
 });
 
 test("a comment adds up the clusters of its GitRepos, and counts those that are too many to name", async () => {

@@ -10,6 +10,7 @@ import { historyProblem } from "../history-scope.ts";
 
 /** A half-open connection looks like a quiet one. So a watch that was quiet for this long is opened again before it is believed. */
 const quietMs = 5_000;
+/** A page waits this long for the server to answer, and is then told that its data may be old. */
 const patienceMs = 3_000;
 const lookEveryMs = 20;
 
@@ -37,19 +38,23 @@ export class FollowedHistories {
   readonly #warn: (text: string) => void;
   readonly #byUid = new Map<string, RolloutHistory>();
   readonly #reflector: Reflector<RolloutHistory>;
+  /** The values of `#byUid`; null after a change, until they are read again. */
   #all: readonly RolloutHistory[] | null = null;
+  /** Pages that ask at the same time share one reading. */
   #reading: Promise<KnownHistories> | null = null;
   /** The histories count as current once the server was heard at or after this time. */
-  #doubtMs: number;
-  #failures = 0;
+  #doubtedSinceMs: number;
+  /** The count of the watch's failures at the last reading. */
+  #seenFailures = 0;
   #watchProblem: ReflectorProblem | null = null;
-  #warned = "";
+  /** The problem of the last reading. The same problem is not printed twice in a row. */
+  #lastProblem = "";
 
   constructor(options: Reader, warn: (text: string) => void) {
     const { client, clock, namespace } = options;
     this.#options = options;
     this.#warn = warn;
-    this.#doubtMs = clock.now();
+    this.#doubtedSinceMs = clock.now();
     this.#reflector = watchRolloutHistories({
       client,
       clock,
@@ -80,28 +85,41 @@ export class FollowedHistories {
 
   async #read(): Promise<KnownHistories> {
     const { stats } = this.#reflector;
-    const isHeard = await this.#hears();
-    const problem = isHeard ? "" : await this.#problem();
-    if (problem !== "" && problem !== this.#warned && !this.#options.signal.aborted) this.#warn(problem);
-    this.#warned = problem;
+    this.#reopenIfInDoubt();
+    await this.#awaitServer();
+    const problem = this.#isCurrent() ? "" : await this.#problem();
+    if (problem !== "" && problem !== this.#lastProblem && !this.#options.signal.aborted) this.#warn(problem);
+    this.#lastProblem = problem;
     return { histories: stats.lists === 0 ? null : this.all, problem, lastHeardMs: stats.lastHeardMs };
   }
 
-  async #hears(): Promise<boolean> {
-    const { clock, signal } = this.#options;
-    const { stats } = this.#reflector;
-    const isHeard = () => stats.lastHeardMs >= this.#doubtMs;
-    if (isHeard() && (stats.failures > this.#failures || clock.now() > stats.lastHeardMs + quietMs)) {
-      this.#doubtMs = Math.max(clock.now(), stats.lastHeardMs + 1);
-      this.#reflector.reopen();
-    }
-    this.#failures = stats.failures;
-    const mayCome = () => stats.failures === this.#failures && clock.now() < this.#doubtMs + patienceMs && !signal.aborted;
-    while (!isHeard() && mayCome()) await pause({ clock, ms: lookEveryMs, signal });
-    return isHeard();
+  #isCurrent(): boolean {
+    return this.#reflector.stats.lastHeardMs >= this.#doubtedSinceMs;
   }
 
-  /** The watch advises for the service account of `run`. A request of its own gives the error that `status` would get. */
+  #hasFailedAgain(): boolean {
+    return this.#reflector.stats.failures > this.#seenFailures;
+  }
+
+  /** A watch that has failed, or has been quiet for long, must be heard again before it is believed. */
+  #reopenIfInDoubt(): void {
+    const { lastHeardMs, failures } = this.#reflector.stats;
+    const now = this.#options.clock.now();
+    if (this.#isCurrent() && (this.#hasFailedAgain() || now > lastHeardMs + quietMs)) {
+      this.#doubtedSinceMs = Math.max(now, lastHeardMs + 1);
+      this.#reflector.reopen();
+    }
+    this.#seenFailures = failures;
+  }
+
+  /** Waits until the server is heard, the watch fails, or the time is up. */
+  async #awaitServer(): Promise<void> {
+    const { clock, signal } = this.#options;
+    const isTimeUp = () => clock.now() >= this.#doubtedSinceMs + patienceMs || signal.aborted;
+    while (!this.#isCurrent() && !this.#hasFailedAgain() && !isTimeUp()) await pause({ clock, ms: lookEveryMs, signal });
+  }
+
+  /** Says why the histories are not current. The watch's own advice is for `run`, so a list is tried, as `status` would. */
   async #problem(): Promise<string> {
     const { client, namespace, signal } = this.#options;
     const list: KubernetesClient["list"] = (path, options) => client.list(path, { ...options, timeoutMs: patienceMs });
@@ -110,8 +128,7 @@ export class FollowedHistories {
     } catch (error) {
       return historyProblem(error, namespace);
     }
-    const { lists, lastHeardMs } = this.#reflector.stats;
-    if (lists === 0 || lastHeardMs >= this.#doubtMs) return "";
+    if (this.#reflector.stats.lists === 0 || this.#isCurrent()) return "";
     return this.#watchProblem?.code === "KubernetesForbidden"
       ? "the kubeconfig may list rollouthistories, but not watch them. Ask the cluster admin for the role signalman-viewer."
       : "the connection to the cluster was lost. The cluster answers again, and the board catches up within 30 s.";

@@ -3,14 +3,16 @@ import type { PastRollout, RolloutHistory } from "../../core/history/rollout-his
 import type { Address } from "./address.ts";
 import { addressOf, appAddressOf, stageNow } from "./stages-now.ts";
 import type { NothingView, RolloutView } from "./views.ts";
-import { type Outcome, type Subject, rolloutLead } from "./lead.ts";
+import { type RolloutInStage, rolloutLead } from "./lead.ts";
+import type { PageStage } from "./page-stage.ts";
+import { shownOutcome } from "../../core/history/questions/past-rollouts.ts";
 import { objectNameOf } from "../../core/fleet/helm-op.ts";
 
 /**
  * Statuses link here from every commit, also from one that has no rollout of its own. `led` are the stages that the lead is about.
  */
-export function rolloutView(subject: Subject, address: Address, led: readonly Subject[]): RolloutView | NothingView {
-  const { name, stage } = subject;
+export function rolloutView(own: PageStage, address: Address, led: readonly PageStage[]): RolloutView | NothingView {
+  const { name, stage } = own;
   const { history } = stage;
   const { rollouts } = history;
   const found = rolloutOf(history, address);
@@ -31,10 +33,11 @@ export function rolloutView(subject: Subject, address: Address, led: readonly Su
     kind: "rollout",
     appName: name,
     stage: stageNow(stage),
-    lead: rolloutLead(led.flatMap((it) => outcomeIn(it, address))),
-    appNames: appNamesIn(subject, rollout),
+    lead: rolloutLead(led.flatMap((it) => rolloutIn(it, address))),
+    appNames: appNamesIn(own, rollout),
     commit,
     rollout,
+    outcome: rollout === null ? stage.state : shownOutcome(rollout, rollouts),
     ranUntilMs: rollout?.deployedMs === undefined || known.length === 0 ? undefined : Math.min(...known),
     isCurrent: isCurrentIn(history, rollout),
     older: older && addressOf(history, older),
@@ -42,10 +45,10 @@ export function rolloutView(subject: Subject, address: Address, led: readonly Su
   };
 }
 
-function outcomeIn(subject: Subject, address: Address): Outcome | [] {
-  const { history } = subject.stage;
+function rolloutIn(stage: PageStage, address: Address): RolloutInStage | [] {
+  const { history } = stage.stage;
   const rollout = rolloutOf(history, address)?.rollout;
-  return rollout === undefined ? [] : { subject, rollout, isCurrent: isCurrentIn(history, rollout) };
+  return rollout === undefined ? [] : { stage, rollout, isCurrent: isCurrentIn(history, rollout) };
 }
 
 function isCurrentIn({ rollouts, current }: RolloutHistory, rollout: PastRollout | null): boolean {
@@ -53,10 +56,10 @@ function isCurrentIn({ rollouts, current }: RolloutHistory, rollout: PastRollout
 }
 
 /** A GitRepo may have thousands of apps, and the page mentions only those that changed. */
-function appNamesIn({ members }: Subject, rollout: PastRollout | null): RolloutView["appNames"] {
+function appNamesIn({ apps }: PageStage, rollout: PastRollout | null): RolloutView["appNames"] {
   const { added = [], changed = [], removed = [] } = rollout?.changes ?? {};
   const bundles = new Set([...added, ...changed, ...removed].map((it) => it.name));
-  const named = members.flatMap(({ name, stage: { history } }) => {
+  const named = apps.flatMap(({ name, stage: { history } }) => {
     const bundle = history.bundle?.name;
     return bundle !== undefined && bundles.has(bundle) ? [[bundle, objectNameOf(name)] as const] : [];
   });

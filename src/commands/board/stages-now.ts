@@ -29,7 +29,7 @@ export function stagesNow(app: App, listedMax: number): readonly StageNow[] {
 export function stageNow(stage: Stage): StageNow {
   const { name, history, state, present, trouble, unseenSinceMs, onCluster } = stage;
   const { target, gate } = history;
-  const { clusters: _stored, groups: _groups, ...current } = withOwnVersions(history.current, stage);
+  const { clusters: _stored, groups: _groups, causeFields: _fields, ...current } = withOwnVersions(history.current, stage);
   const running = onCluster === undefined ? history.running : onCluster.runs;
   // A cluster that was left out may have neither the commit's versions nor its change.
   const isLeftOut = onCluster !== undefined && running === undefined && current.state === "deployed";

@@ -1,9 +1,9 @@
 import { repositoryKeyOf } from "../../core/git/parse-repository.ts";
-import { type App, type Stage, appsOf, formerWholesOf } from "../../core/history/questions/apps.ts";
+import { type App, type Stage, appsOf, formerWholesOf, gitRepoOf } from "../../core/history/questions/apps.ts";
 import { bundleAppsOf } from "../../core/history/questions/bundle-apps.ts";
 import { figuresOf } from "../../core/history/questions/figures.ts";
 import type { Present } from "../../core/history/questions/present.ts";
-import { numberText, plainTitle, shownOutcome } from "../../core/history/recognised.ts";
+import { numberText, plainTitle } from "../../core/history/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/history/rollout-history.ts";
 import { type Address, periods } from "./address.ts";
 import { boardView } from "./board-view.ts";
@@ -11,7 +11,9 @@ import { appsAt, choiceAmong, noApp } from "./named-app.ts";
 import { rolloutOf, rolloutView } from "./rollout-view.ts";
 import { addressOf, stagesNow } from "./stages-now.ts";
 import type { AppView, ListedRollout, View } from "./views.ts";
-import { presentLead, subjectOf } from "./lead.ts";
+import { presentLead } from "./lead.ts";
+import { pageStageOf } from "./page-stage.ts";
+import { pastRolloutsOf, shownOutcome } from "../../core/history/questions/past-rollouts.ts";
 
 /** An app's view lists this many of the changes that a stage lacks. */
 const lackingListed = 20;
@@ -45,10 +47,10 @@ export function viewAt(address: Address, known: Known): View {
     );
   const stage = address.target === undefined ? stageOfCommit(address, { stages, former: known.former ?? [] }) : onTarget[0];
   if (stage !== undefined) {
-    const subjectIn = (it: Stage) => subjectOf({ name: app.name, stage: it }, shown);
+    const onPage = (it: Stage) => pageStageOf({ name: app.name, stage: it }, shown);
     // A status without a target is about all stages, and so is the lead of its page.
     const led = address.target === undefined && stages.includes(stage) ? stages : [stage];
-    return rolloutView(subjectIn(stage), address, led.map(subjectIn));
+    return rolloutView(onPage(stage), address, led.map(onPage));
   }
   const target = address.target === undefined ? "the clusters outside of its targets" : `a target named ${address.target}`;
   const link = { text: `All rollouts of ${app.name}`, address: { app: address.app, bundle: address.bundle } };
@@ -83,7 +85,8 @@ function appView(app: App, { period, now, shown }: { period: string; now: number
     : Math.min(...histories.map((it) => Math.min(it.knownSinceMs, it.rollouts.at(-1)?.startedMs ?? now)));
   const stages = stagesNow(app, lackingListed).map((stage, index) => {
     const history = histories[index] as RolloutHistory;
-    const { rollouts, branch, knownSinceMs } = history;
+    const { branch, knownSinceMs } = history;
+    const rollouts = pastRolloutsOf(history);
     const older = rollouts.filter((it) => it.startedMs < fromMs);
     const ranBefore = older.findIndex(({ deployedMs = Infinity }) => deployedMs < fromMs);
     return {
@@ -91,16 +94,19 @@ function appView(app: App, { period, now, shown }: { period: string; now: number
       branch,
       knownSinceMs,
       figures: figuresOf(history, now),
-      rollouts: rollouts.filter((it) => it.startedMs >= fromMs).map((it) => listed(it, history)),
-      before: (ranBefore === -1 ? older : older.slice(0, ranBefore + 1)).map((it) => listed(it, history)),
+      rollouts: rollouts.filter((it) => it.startedMs >= fromMs).map((it) => listed(it, { history, rollouts })),
+      before: (ranBefore === -1 ? older : older.slice(0, ranBefore + 1)).map((it) => listed(it, { history, rollouts })),
     };
   });
   const repos = [...new Map(histories.map((it) => [repositoryKeyOf(it.repo), it.repo])).values()];
-  const lead = presentLead(app.stages.map((stage) => subjectOf({ name: app.name, stage }, shown)));
+  const lead = presentLead(app.stages.map((stage) => pageStageOf({ name: app.name, stage }, shown)));
   return { kind: "app", namespace: app.namespace, name: app.name, repos, fromMs, lead, stages };
 }
 
-function listed(rollout: PastRollout, history: RolloutHistory): ListedRollout {
+function listed(
+  rollout: PastRollout,
+  { history, rollouts }: { history: RolloutHistory; rollouts: readonly PastRollout[] },
+): ListedRollout {
   const { commit, versions, startedMs, endedMs, deployedMs, removedMs, wasFound, rolledBackFrom } = rollout;
   const { failure: whole, lastChange } = rollout;
   const { author } = lastChange ?? rollout;
@@ -112,11 +118,14 @@ function listed(rollout: PastRollout, history: RolloutHistory): ListedRollout {
     title,
     author,
     versions,
-    outcome: shownOutcome(rollout),
+    outcome: shownOutcome(rollout, rollouts),
     ...times,
     wasFound,
     rolledBackFrom,
     failure,
-    address: addressOf(history, rollout),
+    // A change that Fleet could not read has a page only under its GitRepo.
+    address: history.rollouts.includes(rollout)
+      ? addressOf(history, rollout)
+      : { app: gitRepoOf(history), target: history.target, commit },
   };
 }

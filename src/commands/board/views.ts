@@ -110,6 +110,8 @@ export interface LeadGroup {
   readonly count: number;
   /** "" for the apps that have none. */
   readonly cause: string;
+  /** The error of each of its apps in one line, as Fleet or the Pods give it. */
+  readonly errorLines: readonly string[];
   /** Fleet's whole messages; "" if they are not known. */
   readonly error: string;
 }
@@ -125,7 +127,7 @@ export interface LeadApp {
   readonly sinceMs?: number | undefined;
   readonly before?: AppVersion | undefined;
   readonly version?: AppVersion | undefined;
-  /** The start of its cause, if the others of its group share only the end. */
+  /** What its cause says beyond that of its group, such as its resource and its clusters. */
   readonly detail: string;
   /** Set on a rollout's page for an app that the rollout did not change. */
   readonly isUnchanged?: true;
@@ -182,6 +184,8 @@ export interface RolloutView {
   readonly commit: string;
   /** null for Fleet's current commit if that has changed nothing. */
   readonly rollout: PastRollout | null;
+  /** The rollout's outcome, or without a rollout the stage's state. */
+  readonly outcome: LeadApp["state"];
   /** When another rollout took its place on every cluster, or the GitRepo was deleted. */
   readonly ranUntilMs?: number | undefined;
   /** True if Fleet's objects are about this rollout. */

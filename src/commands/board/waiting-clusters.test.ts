@@ -1,9 +1,8 @@
 import { expect, test } from "vitest";
-import { sharedEnding } from "./shared-ending.ts";
 import { furtherNotes, waitingClusters } from "./waiting-clusters.ts";
 
 const error = 'Deployment.apps "web": spec.selector: field is immutable';
-const lead = { groups: [{ apps: [], count: 1, cause: `2/3 clusters failed: berlin, oslo: ${error}`, error: "" }], moreCount: 0 };
+const lead = { groups: [{ apps: [], count: 1, cause: error, errorLines: [error], error: "" }], moreCount: 0 };
 const page = { lead };
 
 test("clusters that wait for the same share a row, which repeats no cause", () => {
@@ -18,8 +17,4 @@ test("clusters that wait for the same share a row, which repeats no cause", () =
     { names: ["lisbon"], status: "failed", waitsFor: ["pay: cannot apply: the quota is used up"] },
   ]);
   expect(furtherNotes({ notes: [`Because: ${error}`, "Waits: pay: paused"] }, page)).toEqual(["Waits: pay: paused"]);
-});
-
-test("two errors that end in a few equal words are two causes", () => {
-  expect(sharedEnding('secret "a": not found', 'configmap "b": not found')).toBe("");
 });

@@ -1,5 +1,5 @@
 import type { ExplanationByCluster } from "../explain/explanation-by-cluster.ts";
-import { endingInLead, splitRemark, withoutEnding } from "./shared-ending.ts";
+import { errorSaidInLead, isSaidInLead } from "./said-in-lead.ts";
 import type { RolloutView } from "./views.ts";
 
 type Page = Pick<RolloutView, "lead">;
@@ -25,11 +25,10 @@ export function waitingClusters({ clusters }: Pick<ExplanationByCluster, "cluste
 
 /** The notes that do not repeat a cause of the lead. */
 export function furtherNotes({ notes }: Pick<ExplanationByCluster, "notes">, page: Page): readonly string[] {
-  return notes.filter((it) => endingInLead(splitRemark(it).cause, page.lead) === "");
+  return notes.filter((it) => !isSaidInLead(it, page.lead));
 }
 
 function besideLead(line: string, page: Page): string {
-  const { cause } = splitRemark(line);
-  const ending = endingInLead(cause, page.lead);
-  return ending === "" ? line : `${withoutEnding(cause, ending)} (see above)`.trim();
+  const error = errorSaidInLead(line, page.lead);
+  return error === undefined ? line : `${line.slice(0, line.indexOf(error)).replace(/: $/, "")} (see above)`.trim();
 }

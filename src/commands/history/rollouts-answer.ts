@@ -2,12 +2,13 @@ import { shortSha } from "../../core/message/sentences/names.ts";
 import { gitRepoOf } from "../../core/history/questions/apps.ts";
 import { figuresOf } from "../../core/history/questions/figures.ts";
 import { changedPartOf } from "../../core/history/questions/stage-names.ts";
-import { numberText, plainTitle, shownOutcome } from "../../core/history/recognised.ts";
+import { numberText, plainTitle } from "../../core/history/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/history/rollout-history.ts";
 import { duration } from "../explain/duration.ts";
 import { type Row, line, table } from "../terminal/table.ts";
 import { type Answer, type View, authorText, placeJson, timeJson, timeText, versionCell } from "../terminal/view.ts";
 import { type Listed, placeCellsAmong } from "./with-bundles.ts";
+import { type ShownOutcome, pastRolloutsOf, shownOutcome } from "../../core/history/questions/past-rollouts.ts";
 
 /** This keeps one long cell from widening every row. `-o wide` shows all. */
 const landingsMax = 3;
@@ -18,21 +19,21 @@ export function rolloutsAnswer(asked: Listed, view: View): Answer {
   const placeCells = placeCellsAmong(asked, view);
   return {
     text: () => {
-      const rows = withoutRepeats(newestFirst([...histories, ...bundles])).map(({ history, rollout }) => ({
+      const rows = withoutRepeats(newestFirst([...histories, ...bundles], asked)).map(({ history, rollout, outcome }) => ({
         cells: {
           STARTED: timeText(rollout.startedMs, view),
           ...placeCells(history),
-          TARGET: history.target && changedPartOf(history.target, rollout),
-          ...rolloutCells(asked.nameOf(history), rollout, view),
+          STAGE: history.target && changedPartOf(history.target, rollout),
+          ...rolloutCells(asked.nameOf(history), { rollout, outcome }, view),
         },
         notes: notesOf(rollout, view),
       }));
       return `${rows.length === 0 ? "" : table(rows, view.width)}${boundsText(histories, view)}`;
     },
     json: () => ({
-      rollouts: newestFirst(histories).map(({ history, rollout }) => ({ ...placeJson(history), ...rolloutJson(rollout) })),
+      rollouts: newestFirst(histories, asked).map(({ history, rollout }) => ({ ...placeJson(history), ...rolloutJson(rollout) })),
       ...(bundles.length > 0 && {
-        bundleRollouts: newestFirst(bundles).map((it) => ({
+        bundleRollouts: newestFirst(bundles, asked).map((it) => ({
           app: appOf(it.history),
           ...placeJson(it.history),
           ...rolloutJson(it.rollout),
@@ -48,9 +49,14 @@ export function rolloutsAnswer(asked: Listed, view: View): Answer {
   };
 }
 
-function newestFirst(histories: readonly RolloutHistory[]) {
+/** A change that Fleet could not read is listed with its app only if the GitRepo's own rollouts are not listed. */
+function newestFirst(histories: readonly RolloutHistory[], asked: Listed) {
+  const bundles = new Set(asked.bundles);
   return histories
-    .flatMap((history) => history.rollouts.map((rollout) => ({ history, rollout })))
+    .flatMap((history) => {
+      const rollouts = bundles.has(history) ? history.rollouts : pastRolloutsOf(history);
+      return rollouts.map((rollout) => ({ history, rollout, outcome: shownOutcome(rollout, rollouts) }));
+    })
     .sort((one, other) => other.rollout.startedMs - one.rollout.startedMs || other.history.targetIndex - one.history.targetIndex);
 }
 
@@ -67,8 +73,14 @@ function figuresJson(history: RolloutHistory, { now }: View): object {
   return { fromTime: timeJson(fromMs), ...figures };
 }
 
-function rolloutCells(app: string, rollout: PastRollout, view: View): Row["cells"] {
-  const { commit, outcome, startedMs, endedMs, wasFound, pullRequests, pushes = [], mayLackPullRequests } = rollout;
+const outcomeTexts: Partial<Record<ShownOutcome, string>> = { rolledBack: "rolled back", heldUp: "held up" };
+
+function rolloutCells(
+  app: string,
+  { rollout, outcome }: { rollout: PastRollout; outcome: ShownOutcome },
+  view: View,
+): Row["cells"] {
+  const { commit, startedMs, endedMs, wasFound, pullRequests, pushes = [], mayLackPullRequests } = rollout;
   const brought = [...pullRequests.map(numberText), ...pushes.map((it) => shortSha(it.commit))];
   const shown = view.width === Infinity ? brought : brought.slice(0, landingsMax);
   const more = brought.length > shown.length ? [`+${brought.length - shown.length}`] : [];
@@ -76,7 +88,7 @@ function rolloutCells(app: string, rollout: PastRollout, view: View): Row["cells
   return {
     VERSION: versionCell(app, rollout, view),
     COMMIT: shortSha(commit),
-    OUTCOME: outcome === "rolledBack" ? "rolled back" : shownOutcome(rollout) === "heldUp" ? "held up" : outcome,
+    OUTCOME: outcomeTexts[outcome] ?? outcome,
     TOOK: endedMs === undefined || wasFound === true ? "" : duration(endedMs - startedMs),
     BRINGS: [...shown, ...more, ...(mayLackPullRequests === true ? ["?"] : [])].join(","),
     AUTHOR: authorText(author, view),

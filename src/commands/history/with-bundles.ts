@@ -42,6 +42,6 @@ export function placeCellsAmong({ histories, appOf }: Listed, view: View): (hist
     NAMESPACE: view.showsNamespaces ? it.namespace : "",
     APP: alike.has(it) ? (it.bundle?.shortName ?? "") : appOf(it),
     GITREPO: hasSeveral ? it.gitRepo : "",
-    TARGET: it.target,
+    STAGE: it.target,
   });
 }

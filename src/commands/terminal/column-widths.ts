@@ -1,5 +1,5 @@
 /** Names lose their middle, and texts and versions their end. No other cell is ever cut: it moves below its row instead. */
-export const nameColumns: ReadonlySet<string> = new Set(["NAMESPACE", "APP", "GITREPO", "STAGE", "TARGET", "FROM"]);
+export const nameColumns: ReadonlySet<string> = new Set(["NAMESPACE", "APP", "GITREPO", "STAGE", "FROM"]);
 export const textColumns: ReadonlySet<string> = new Set(["AUTHOR", "TITLE"]);
 
 export const versionColumn = "VERSION";
@@ -15,13 +15,12 @@ export const gap = 2;
 
 /** What a table gives up until it fits, in this order: columns, and the width that each keeps. With 0 it has no column. */
 const sacrifices: readonly Readonly<Record<string, number>>[] = [
-  { TITLE: 32, AUTHOR: 13, DETAIL: 40, VERSION: 25, APP: 32, GITREPO: 24, STAGE: 20, TARGET: 20, NAMESPACE: 20, FROM: 32 },
+  { TITLE: 32, AUTHOR: 13, DETAIL: 40, VERSION: 25, APP: 32, GITREPO: 24, STAGE: 20, NAMESPACE: 20, FROM: 32 },
   { TITLE: 24, AUTHOR: 0, GATE: 0, TOOK: 0, DETAIL: 20 },
   {
     VERSION: versionWidth,
     APP: 24,
     GITREPO: 16,
-    TARGET: 12,
     NAMESPACE: 13,
     FROM: 20,
     CLUSTERS: 0,
@@ -30,7 +29,7 @@ const sacrifices: readonly Readonly<Record<string, number>>[] = [
     BRINGS: 0,
   },
   { TITLE: 0, DETAIL: 0, STAGE: 12, APP: 16, SINCE: 0, STATE: 9 },
-  { NAMESPACE: 9, FROM: 10, GITREPO: 10, STAGE: 8, TARGET: 8, APP: 10 },
+  { NAMESPACE: 9, FROM: 10, GITREPO: 10, STAGE: 8, APP: 10 },
   {
     COMMIT: 0,
     RAN: 0,
@@ -38,7 +37,6 @@ const sacrifices: readonly Readonly<Record<string, number>>[] = [
     VERSION: 0,
     FROM: 0,
     NAMESPACE: 0,
-    TARGET: 0,
     GITREPO: 0,
     STARTED: 0,
     STATE: 0,

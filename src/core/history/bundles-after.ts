@@ -9,7 +9,7 @@ import { isOnlyOfChild, messageAbout } from "./bundle-message.ts";
 import { hasOwnFailure, isRepeat } from "./content-after.ts";
 import { withLateMoves } from "./late-moves.ts";
 import { movesIn } from "./moves.ts";
-import { waitText, withHealthMeanwhile } from "./present-health.ts";
+import { causeOfWait, withHealthMeanwhile } from "./present-health.ts";
 import type { BundleHistory, RolloutHistory } from "./rollout-history.ts";
 import { detailsOf } from "./rollouts-after.ts";
 import { type Told, stateAfter } from "./state-after.ts";
@@ -87,7 +87,7 @@ function reportedAfter(
   const isOpen = own === undefined ? rollout.clusters.total > 0 : ["deploying", "waiting"].includes(own.current.state);
   // Every commit makes every bundle wait for Fleet. That wait is no rollout of a bundle which the commit does not change.
   const isLeftAlone = rollout.phase === "deploying" && change !== "some" && !isOpen;
-  const unreadyCause = isUnready ? waitText(message.rollout, message.apps) : undefined;
+  const unreadyCause = isUnready ? causeOfWait(message.rollout, message.apps).cause : undefined;
   if (isLeftAlone) return own === undefined ? [] : [{ ...own, bundle: names, unreadyCause, isSkipped: undefined }];
   const found = own === undefined && change !== "some" ? withFormerChange(message, names.name, whole.before) : message;
   return bundleAfter(own, { whole, told: { ...told, message: found }, names }, report).map((it) => ({

@@ -5,9 +5,9 @@ import type { Message, MessageRollout } from "../message/message.ts";
 import { sentenceAbout } from "../message/sentences/sentence.ts";
 import type { NamedApps } from "../verdict/bundles/named-apps.ts";
 import { readStamp } from "../verdict/bundles/stamp.ts";
-import type { BundleHistory, PastRollout, RolloutHistory } from "./rollout-history.ts";
+import { type BundleHistory, type PastRollout, type RolloutHistory, type StoredCause, noCause } from "./rollout-history.ts";
 import { progress } from "../message/sentences/progress.ts";
-import { writeCauseFirst } from "../message/sentences/cause-first.ts";
+import { causeFirstWithFields } from "../message/sentences/cause-first.ts";
 import { verdictWords } from "../message/sentences/verdict-words.ts";
 
 // An app's health can change without a rollout: its failure gets another cause, or it fails while Fleet cannot apply a commit.
@@ -19,17 +19,20 @@ export function subjectOf({ name: bundle, shortName, app }: BundleNames, { commi
   return { commit, listed: [{ name: app?.name ?? shortName, bundle }] };
 }
 
-/** One line on what a rollout waits for. */
-export function waitText(rollout: MessageRollout, apps: NamedApps | undefined): string {
-  return writeCauseFirst(sentenceAbout(progress(rollout), apps), limits.summaryMax);
+export function causeOfWait(rollout: MessageRollout, apps: NamedApps | undefined): StoredCause {
+  return causeFirstWithFields(sentenceAbout(progress(rollout), apps), limits.summaryMax);
 }
 
-/** One line on a failure. `hasRun`: the failing content was deployed before. */
-export function failureText(verdict: MessageRollout, { apps, hasRun }: { apps: NamedApps | undefined; hasRun: boolean }): string {
+/** `hasRun`: the failing content was deployed before. */
+export function causeOfFailure(
+  verdict: MessageRollout,
+  { apps, hasRun }: { apps: NamedApps | undefined; hasRun: boolean },
+): StoredCause {
   const sentence = (hasRun ? degradedSentence : failureSentence)(verdict, { apps });
   const { isDrift, isOnlyModified } = verdict.failure ?? {};
   const start = isDrift === true || (hasRun && isOnlyModified === true) ? `${verdictWords.edited.label}: ` : "";
-  return start + writeCauseFirst(sentence, limits.summaryMax - start.length);
+  const { cause, causeFields } = causeFirstWithFields(sentence, limits.summaryMax - start.length);
+  return { cause: start + cause, causeFields };
 }
 
 /** Updates only the health in a bundle's history, while Fleet has not written the Bundle for its new commit. */
@@ -53,14 +56,20 @@ function failing(own: BundleHistory, { verdict, error }: NonNullable<BundleRepor
   const { total, ready, failed, offline } = verdict.clusters;
   return {
     running: own.running,
-    current: { ...own.current, state, sinceMs, cause, clusters: { total, ready, failed, offline } },
-    rollouts: [{ ...newest, outcome: state, endedMs: newest.endedMs ?? createdMs, failure: { sinceMs, cause, error } }, ...older],
+    current: { ...own.current, state, sinceMs, ...cause, clusters: { total, ready, failed, offline } },
+    rollouts: [
+      { ...newest, outcome: state, endedMs: newest.endedMs ?? createdMs, failure: { sinceMs, ...cause, error } },
+      ...older,
+    ],
   };
 }
 
-/** One line on a bundle's failure. `applied` is true because the failing content was applied, although Fleet's commit is not. */
-function ownCause({ failure, clusters }: FailureVerdict, names: BundleNames, message: Message): string {
-  return failureText({ ...message.rollout, failure, clusters, applied: true }, { apps: subjectOf(names, message), hasRun: true });
+/** The cause of a bundle's failure. `applied` is true because the failing content was applied, although Fleet's commit is not. */
+function ownCause({ failure, clusters }: FailureVerdict, names: BundleNames, message: Message): StoredCause {
+  return causeOfFailure(
+    { ...message.rollout, failure, clusters, applied: true },
+    { apps: subjectOf(names, message), hasRun: true },
+  );
 }
 
 function recovered({ current, rollouts }: Kept, nowMs: number): Kept {
@@ -74,7 +83,7 @@ function recovered({ current, rollouts }: Kept, nowMs: number): Kept {
       ...current,
       state: "deployed",
       sinceMs: nowMs,
-      cause: "",
+      ...noCause,
       clusters: { ...clusters, ready: clusters.total, failed: 0 },
     },
     running: { commit, title, versions, lastChange, groups, sinceMs: healed[0]?.deployedMs ?? nowMs },
@@ -92,5 +101,5 @@ export function withFailureOfOnlyBundle(history: RolloutHistory, message: Messag
   const [only] = count === undefined && (bundles ?? bundleCount) === undefined && each.length === 1 ? each : [];
   if (only?.failed === undefined || message.rollout.phase !== "failed" || current.state !== "failed") return history;
   const own = ownCause(only.failed.verdict, only.names, message);
-  return { ...history, current: { ...current, cause: `${own}. ${history.rollouts[0]?.failure?.cause ?? ""}` } };
+  return { ...history, current: { ...current, cause: `${own.cause}. ${history.rollouts[0]?.failure?.cause ?? ""}` } };
 }

@@ -1,13 +1,5 @@
 import { valuesRemark } from "../fleet/values-remark.ts";
-import type {
-  CurrentCommit,
-  LastChange,
-  PastRollout,
-  Recognised,
-  RolloutHistory,
-  RolloutOutcome,
-  Version,
-} from "./rollout-history.ts";
+import type { CurrentCommit, LastChange, Recognised, RolloutHistory, Version } from "./rollout-history.ts";
 
 type Titled = Recognised & Pick<CurrentCommit, "commit" | "title">;
 
@@ -45,9 +37,4 @@ export function versionText(it: Version): string {
   if (it.kind === "pin") return it.version;
   if (it.kind === "chart") return ["chart", shortName(it), it.version].filter(Boolean).join(" ");
   return [shortName(it), it.version].filter(Boolean).join(it.version.includes(":") ? "@" : ":") + valuesRemark(it);
-}
-
-/** The outcome to show. The list of stored outcomes is fixed and lacks "heldUp", for a rollout that only met an older failure. */
-export function shownOutcome({ outcome, isHeldUp }: Pick<PastRollout, "outcome" | "isHeldUp">): RolloutOutcome | "heldUp" {
-  return outcome === "failed" && isHeldUp === true ? "heldUp" : outcome;
 }

@@ -5,6 +5,7 @@ import type { BundleNames, Content, Edit } from "../message/history/bundles-repo
 import type { GateTime } from "../message/history/for-history.ts";
 import type { PlacedCluster } from "../message/history/placement.ts";
 import type { Changes } from "../verdict/bundles/bundle-changes.ts";
+import type { CauseFields } from "../message/sentences/cause-first.ts";
 
 export type { GateTime, PlacedCluster, StageLabels, Version };
 
@@ -129,7 +130,16 @@ export interface LastChange extends PastPush {
   readonly number?: number | undefined;
 }
 
-export interface CurrentCommit extends Recognised, Pick<Content, "groups"> {
+export interface StoredCause {
+  /** One line on what fails, or what a rollout waits for; "" if nothing does. */
+  readonly cause: string;
+  /** Absent if an earlier version wrote the line. Read both with `causePartsOf`. */
+  readonly causeFields?: CauseFields | undefined;
+}
+
+export const noCause: StoredCause = { cause: "", causeFields: undefined };
+
+export interface CurrentCommit extends Recognised, StoredCause, Pick<Content, "groups"> {
   readonly commit: string;
   /** The first line of the commit's message. In a monorepo it may be about another app: people are shown `lastChange`. */
   readonly title: string;
@@ -138,8 +148,6 @@ export interface CurrentCommit extends Recognised, Pick<Content, "groups"> {
   readonly sinceMs: number;
   /** The counts when the state was written. They do not follow the progress of a rollout. */
   readonly clusters: { readonly total: number; readonly ready: number; readonly failed: number; readonly offline: number };
-  /** One line on what fails, or what the rollout waits for; "" if nothing does. */
-  readonly cause: string;
 }
 
 export interface RunningCommit extends Recognised, Pick<Content, "groups"> {
@@ -214,14 +222,14 @@ export interface PastRollout extends Recognised {
   readonly changes?: Changes | undefined;
 }
 
-export interface PastFailure {
+export interface PastFailure extends StoredCause {
   readonly sinceMs: number;
   /** When the target ran well again, with this commit or a later one. Absent until then. */
   readonly untilMs?: number | undefined;
-  /** One line. */
-  readonly cause: string;
   /** Fleet's message, with line ends. */
   readonly error: string;
+  /** The first few apps that Fleet's Job could not read. Their own histories lack this rollout, because it wrote no Bundle. */
+  readonly unreadApps?: readonly string[] | undefined;
 }
 
 export interface PastPullRequest {

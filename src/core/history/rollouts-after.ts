@@ -1,3 +1,4 @@
+import { limits } from "../limits.ts";
 import { commitUrls } from "../message/links/commit-urls.ts";
 import { type ForHistory, wholeError } from "../message/history/for-history.ts";
 import type { Message } from "../message/message.ts";
@@ -5,7 +6,7 @@ import { withEdits } from "./edits.ts";
 import { type Moves, namesEveryLanding, joinMoves, lastChangeOf, listsOf, movesIn, movesOf, names } from "./moves.ts";
 import type { PastRollout, Recognised, RolloutHistory, RunningCommit } from "./rollout-history.ts";
 import { withCause } from "./with-cause.ts";
-import { failureText } from "./present-health.ts";
+import { causeOfFailure } from "./present-health.ts";
 
 type Before = Pick<RolloutHistory, "rollouts" | "running">;
 
@@ -138,9 +139,11 @@ function withOutcome(rollout: PastRollout, message: Message): PastRollout {
     return { ...rollout, outcome: failure ? "recovered" : "deployed", endedMs, deployedMs: deployedMs ?? atMs };
   if (judged.phase !== "failed") return rollout;
   const sinceMs = failure !== undefined && failure.untilMs === undefined ? failure.sinceMs : createdMs;
-  const cause = failureText(judged, { apps: message.apps, hasRun: deployedMs !== undefined });
+  const cause = causeOfFailure(judged, { apps: message.apps, hasRun: deployedMs !== undefined });
   const outcome = deployedMs === undefined ? "failed" : "degraded";
-  return { ...rollout, outcome, endedMs, failure: { sinceMs, cause, error: detailsOf(message).error } };
+  const { error, blockedBy = [] } = detailsOf(message);
+  const unreadApps = blockedBy.length === 0 ? undefined : blockedBy.slice(0, limits.namesInDescriptionMax);
+  return { ...rollout, outcome, endedMs, failure: { sinceMs, ...cause, error, unreadApps } };
 }
 
 function withFailureOver(rollout: PastRollout, untilMs: number): PastRollout {

@@ -6,9 +6,9 @@ import type { Message } from "../message/message.ts";
 import { timingDefaults } from "../notification/resolving/defaults.ts";
 import type { Rule } from "../notification/rule.ts";
 import { withContent, withOtherContent } from "./content-after.ts";
-import type { CurrentCommit, PastRollout, RolloutHistory } from "./rollout-history.ts";
+import { type CurrentCommit, type PastRollout, type RolloutHistory, noCause } from "./rollout-history.ts";
 import { detailsOf, rolloutsAfter, runningAs, versionsIn, withNewestEnded } from "./rollouts-after.ts";
-import { waitText } from "./present-health.ts";
+import { causeOfWait } from "./present-health.ts";
 import type { Version } from "../fleet/version.ts";
 
 export interface Told {
@@ -120,14 +120,14 @@ function currentOf(message: Message, { before, rollouts }: CurrentSources): Curr
   const { outcome, startedMs = createdMs, deployedMs = createdMs, failure } = rollouts[0] ?? {};
   if (rollout.phase === "ready") return { ...known, state: "deployed", sinceMs: failure?.untilMs ?? deployedMs, cause: "" };
   if (rollout.phase === "failed") {
-    const { sinceMs = createdMs, cause = "" } = failure ?? {};
-    return { ...known, state: outcome === "degraded" ? outcome : "failed", sinceMs, cause };
+    const { sinceMs = createdMs, cause = "", causeFields } = failure ?? {};
+    return { ...known, state: outcome === "degraded" ? outcome : "failed", sinceMs, cause, causeFields };
   }
   if (before !== undefined && isStaleProgress(message, before)) return before;
   const isWaiting = event === "GitRepoWaiting";
   const sinceMs = outcome === "deploying" ? startedMs : Math.min(rollout.startedMs, createdMs);
-  const cause = isWaiting ? waitText(rollout, message.apps) : "";
-  return { ...known, state: isWaiting ? "waiting" : "deploying", sinceMs, cause };
+  const cause = isWaiting ? causeOfWait(rollout, message.apps) : noCause;
+  return { ...known, state: isWaiting ? "waiting" : "deploying", sinceMs, ...cause };
 }
 
 /** What describes the message's commit in any state. The history supplies a title or versions that the message lacks. */
@@ -177,7 +177,7 @@ function removed(before: RolloutHistory, message: Message): RolloutHistory {
       groups: undefined,
       sinceMs: deletedMs,
       clusters,
-      cause: "",
+      ...noCause,
     },
     running: undefined,
     gate: undefined,

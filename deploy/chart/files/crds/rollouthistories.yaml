@@ -178,6 +178,17 @@ spec:
                           type: number
                     cause:
                       type: string
+                    causeFields:
+                      description: "The end of cause: the words of Fleet or of the Pods, and the clusters in brackets."
+                      type: object
+                      required:
+                        - error
+                        - places
+                      properties:
+                        error:
+                          type: string
+                        places:
+                          type: string
                     versions:
                       description: The pinned tag, the charts' versions and the images' tags, as far as they are certain.
                       type: array

@@ -6,7 +6,7 @@ import { Stages } from "./stage.tsx";
 import { counted, Outside, Section, Sha, Time, Versions } from "./texts.tsx";
 import { Timeline } from "./timeline.tsx";
 import { Lead } from "./lead.tsx";
-import { endingInLead, splitRemark } from "../shared-ending.ts";
+import { isSaidInLead } from "../said-in-lead.ts";
 
 export function App({ view, address }: { view: AppView; address: Address }) {
   const { name, namespace, repos, lead, stages } = view;
@@ -101,7 +101,7 @@ function rate(perDay: number): string {
 
 function Rollouts({ view: { stages, lead } }: { view: AppView }) {
   const isInLead = ({ untilMs, cause }: NonNullable<ListedRollout["failure"]>) =>
-    untilMs === undefined && endingInLead(splitRemark(cause).cause, lead) !== "";
+    untilMs === undefined && isSaidInLead(cause, lead);
   const rows = stages
     .flatMap(({ name, rollouts }) => rollouts.map((rollout) => ({ name, ...rollout })))
     .toSorted((one, other) => other.startedMs - one.startedMs);

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { helmOpNameOf, parseSourceName } from "../../../core/fleet/helm-op.ts";
-import { numberText, plainTitle, shownOutcome } from "../../../core/history/recognised.ts";
+import { numberText, plainTitle } from "../../../core/history/recognised.ts";
 import type { PastPullRequest, PastPush, PastRollout } from "../../../core/history/rollout-history.ts";
 import type { BeforeAndAfter, Changes } from "../../../core/verdict/bundles/bundle-changes.ts";
 import { duration } from "../../explain/duration.ts";
@@ -10,7 +10,7 @@ import { Clusters } from "./clusters.tsx";
 import { Mark } from "./marks.tsx";
 import { counted, Outside, Section, Sha, Time, Versions } from "./texts.tsx";
 import { Lead } from "./lead.tsx";
-import { endingInLead } from "../shared-ending.ts";
+import { isSaidInLead } from "../said-in-lead.ts";
 
 export function Rollout({ view }: { view: RolloutView }) {
   const { stage, rollout, lead, appNames } = view;
@@ -21,7 +21,7 @@ export function Rollout({ view }: { view: RolloutView }) {
       <Heading view={view} />
       <Lead lead={lead} />
       <Remarks view={view} />
-      {view.isCurrent && trouble !== "" && endingInLead(trouble, lead) === "" && <p class="trouble">{trouble}</p>}
+      {view.isCurrent && trouble !== "" && !isSaidInLead(trouble, lead) && <p class="trouble">{trouble}</p>}
       {rollout && <Times rollout={rollout} ranUntilMs={view.ranUntilMs} />}
       {rollout && (
         <div class="halves">
@@ -56,7 +56,7 @@ function Heading({ view }: { view: RolloutView }) {
         </nav>
         <h1>{title || <Sha commit={commit} />}</h1>
         <p class="row" id="outcome">
-          {!isLedByOwnApps && <Mark state={rollout ? shownOutcome(rollout) : stage.state} />}
+          {!isLedByOwnApps && <Mark state={view.outcome} />}
           <Outside url={rollout?.commitUrl ?? ""}>
             <Sha commit={commit} />
           </Outside>

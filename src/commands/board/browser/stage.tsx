@@ -6,7 +6,7 @@ import { linkTo } from "../address.ts";
 import type { Lead, StageNow } from "../views.ts";
 import { Mark, toneOf } from "./marks.tsx";
 import { counted, fullText, Outside, Sha, Since, Time, Versions } from "./texts.tsx";
-import { endingInLead } from "../shared-ending.ts";
+import { isSaidInLead } from "../said-in-lead.ts";
 
 /** The stages of an app side by side, in the order in which a change passes them. */
 export function Stages({ stages, lead }: { stages: readonly StageNow[]; lead: Lead }) {
@@ -33,7 +33,7 @@ function Stage({ stage, lead }: { stage: StageNow; lead: Lead }) {
         <Standing stage={stage} />
       </p>
       <LastChange stage={stage} />
-      {trouble && endingInLead(trouble, lead) === "" && <p class="cause trouble">{trouble}</p>}
+      {trouble && !isSaidInLead(trouble, lead) && <p class="cause trouble">{trouble}</p>}
       {remark && <p class="soft">{remark}</p>}
       <LastDeployed stage={stage} />
       {gate !== undefined && state !== "unknown" && <Gate gate={gate} commit={commit} />}

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import {
   firstRolloutMs,
+  sampleCommit,
   sampleHistory,
   samplePastRollout as rollout,
   samplePullRequest,
@@ -17,7 +18,7 @@ const rollouts = [
   failed(3),
   rollout(4),
   rollout(5, { outcome: "rolledBack" }),
-  rollout(6),
+  rollout(6, { rolledBackFrom: sampleCommit(5) }),
   rollout(7, { outcome: "recovered" }),
   rollout(8, { outcome: "deploying" }),
 ].reverse();
@@ -35,6 +36,12 @@ test("the figures count rollouts with a result, and failures in a row as one out
     // The three outages took 10, 60 and 120 minutes.
     recoveryMs: 3_600_000,
   });
+});
+
+test("one rollback is one failure, however many rollouts it undoes", () => {
+  const undone = [1, 2, 3].map((it) => rollout(it, { outcome: "rolledBack" }));
+  const history = sampleHistory({ rollouts: [...undone, rollout(4, { rolledBackFrom: sampleCommit(3) })].reverse() });
+  expect(figuresOf(history, at(5))).toMatchObject({ finished: 4, failures: 1, recoveryMs: 3_600_000 });
 });
 
 test("a history of less than a day has no rate", () => {

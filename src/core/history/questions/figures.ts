@@ -1,5 +1,6 @@
 import { movesIn } from "../moves.ts";
 import type { PastRollout, RolloutHistory } from "../rollout-history.ts";
+import { pastRolloutsOf, wasLeftByRollback } from "./past-rollouts.ts";
 
 const dayMs = 86_400_000;
 const periodMs = 30 * dayMs;
@@ -16,8 +17,8 @@ export interface Figures {
   /** The median time from the merge of a pull request until it first ran on every cluster. */
   readonly leadTimeMs: number | null;
   /**
-   * `finished` counts the rollouts that have a result. `failures` counts those among them that failed, degraded, were rolled
-   * back, or whose change was reverted. The rate is from 0 to 1.
+   * `finished` counts the rollouts that have a result. `failures` counts those among them that failed or degraded, or whose change
+   * was reverted, and one for each rollback. The rate is from 0 to 1.
    */
   readonly finished: number;
   readonly failures: number;
@@ -27,7 +28,9 @@ export interface Figures {
 }
 
 /** An app's figures are those of its last stage. Adding up the stages would count each change several times. */
-export function figuresOf({ rollouts, knownSinceMs, deletedMs = Infinity }: RolloutHistory, now: number): Figures {
+export function figuresOf(history: RolloutHistory, now: number): Figures {
+  const { knownSinceMs, deletedMs = Infinity } = history;
+  const rollouts = pastRolloutsOf(history);
   const toMs = Math.min(now, deletedMs);
   const fromMs = Math.max(knownSinceMs, toMs - periodMs);
   const counted = rollouts.filter((it) => it.startedMs >= fromMs && it.wasFound !== true);
@@ -36,7 +39,7 @@ export function figuresOf({ rollouts, knownSinceMs, deletedMs = Infinity }: Roll
     endedMs < deployedMs || (failure?.sinceMs ?? Infinity) < deployedMs ? [] : [deployedMs - startedMs],
   );
   const reverted = revertedAmong(rollouts);
-  const hasGoneWrong = (it: PastRollout) => hasFailed(it) || reverted.has(it);
+  const hasGoneWrong = (it: PastRollout) => hasFailed(it, rollouts) || reverted.has(it);
   const failures = counted.filter(hasGoneWrong).length;
   const finished = counted.filter((it) => it.deployedMs !== undefined || hasGoneWrong(it)).length;
   return {
@@ -52,8 +55,8 @@ export function figuresOf({ rollouts, knownSinceMs, deletedMs = Infinity }: Roll
   };
 }
 
-function hasFailed({ failure, outcome, isHeldUp }: PastRollout): boolean {
-  return (failure !== undefined && isHeldUp !== true) || outcome === "rolledBack";
+function hasFailed(rollout: PastRollout, rollouts: readonly PastRollout[]): boolean {
+  return (rollout.failure !== undefined && rollout.isHeldUp !== true) || wasLeftByRollback(rollout, rollouts);
 }
 
 /** The rollouts that brought a change which a later one reverted, each with the time when that revert ran. */
@@ -106,7 +109,7 @@ function recoveries(
     const { failure, deployedMs, startedMs } = rollout;
     const endMs = failure === undefined ? (reverted.get(rollout) ?? nextDeployedMs) : failure.untilMs;
     // The rollouts are newest first, so the oldest of several consecutive failures is set last.
-    if ((hasFailed(rollout) || reverted.has(rollout)) && endMs !== undefined && endMs >= fromMs)
+    if ((hasFailed(rollout, rollouts) || reverted.has(rollout)) && endMs !== undefined && endMs >= fromMs)
       startByEnd.set(endMs, failure?.sinceMs ?? deployedMs ?? startedMs);
     nextDeployedMs = deployedMs ?? nextDeployedMs;
   }

@@ -14,13 +14,42 @@ const placesMax = 160;
  * first, because that is what the reader does not know yet. `saidClusters` are those that the line above has named.
  */
 export function writeCauseFirst(whole: Sentence, max: number, saidClusters: readonly string[] = []): string {
-  const sentence = plainSentence(whole);
+  return causeFirstWithFields(whole, max, saidClusters).cause;
+}
+
+/** The fields with which a line of `writeCauseFirst` ends. */
+export interface CauseFields {
+  /** The words of Fleet or of the Pods, which other apps and stages may have too. */
+  readonly error: string;
+  /** The clusters, which follow in brackets; "" if the line names none. */
+  readonly places: string;
+}
+
+/** The line of `writeCauseFirst`, and its fields for a reader who compares causes. */
+export function causeFirstWithFields(
+  whole: Sentence,
+  max: number,
+  saidClusters: readonly string[] = [],
+): { readonly cause: string; readonly causeFields: CauseFields } {
+  const { text, places } = textAndPlaces(plainSentence(whole), max, saidClusters);
+  const own = whole.cause === undefined ? "" : causeText({ text: whole.cause.text, restarts: whole.cause.restarts });
+  // A line that was cut has lost a part of those words.
+  const error = own !== "" && text.endsWith(own) ? own : text;
+  return { cause: text + inBrackets(places), causeFields: { error, places } };
+}
+
+export function inBrackets(places: string): string {
+  return places && ` (${places})`;
+}
+
+function textAndPlaces(sentence: Sentence, max: number, saidClusters: readonly string[]): { text: string; places: string } {
   const { opening, cause, isOpeningCause, remark = "" } = sentence;
-  if (isOpeningCause === true || (cause === undefined && opening !== "")) return writeSentence(sentence, max);
+  if (isOpeningCause === true || (cause === undefined && opening !== ""))
+    return { text: writeSentence(sentence, max), places: "" };
   const places = cut([placesText(sentence, saidClusters), lowered(remark)].filter(Boolean).join("; "), placesMax);
-  if (cause === undefined) return places && `Not ready ${places}`;
-  const end = places && ` (${places})`;
-  return cutToCause(causeText(unseen(cause)), Math.min(max - lengthOf(end), causeMax), cause.seenOn !== undefined) + end;
+  if (cause === undefined) return { text: places && `Not ready ${places}`, places: "" };
+  const room = Math.min(max - lengthOf(inBrackets(places)), causeMax);
+  return { text: cutToCause(causeText(unseen(cause)), room, cause.seenOn !== undefined), places };
 }
 
 /** About three lines of a comment. */

@@ -1,0 +1,25 @@
+import { inBrackets } from "../../message/sentences/cause-first.ts";
+import type { StoredCause } from "../rollout-history.ts";
+
+/** A cause in the order of its line. Each part may be "". */
+export interface CauseParts {
+  /** Signalman's own words before the error, with their colon: `not ready since 12:03 UTC: `. */
+  readonly opening: string;
+  /** The resource that the error begins with, with its colon: `Deployment.apps "web": `. */
+  readonly resource: string;
+  /** What is wrong. Causes with the same fault belong together. */
+  readonly fault: string;
+  readonly places: string;
+}
+
+/** Kubernetes and Fleet name a resource by its kind, and then as `"web"` or as `shop/web`. */
+const resourceAtStart = /^[A-Z][\w.]* (?:"[^"]+"|[^\s/]+\/[^\s:]+): (?=.)/;
+
+/** A line has only a fault if an earlier version wrote it. Such a version may also have kept the fields of an older line. */
+export function causePartsOf({ cause, causeFields }: StoredCause): CauseParts {
+  const { error = "", places = "" } = causeFields ?? {};
+  const end = error + inBrackets(places);
+  if (error === "" || !cause.endsWith(end)) return { opening: "", resource: "", fault: cause, places: "" };
+  const resource = resourceAtStart.exec(error)?.[0] ?? "";
+  return { opening: cause.slice(0, -end.length), resource, fault: error.slice(resource.length), places };
+}
