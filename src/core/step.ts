@@ -14,7 +14,7 @@ import type { CommentRow } from "./message/comment/comment-row.ts";
 import type { Message } from "./message/message.ts";
 import type { InquiryAnswer } from "./git/inquiry-answer.ts";
 import type { Inquiry } from "./git/inquiry.ts";
-import { forgetAppNames } from "./state/app-names.ts";
+import { forgetAppNames, siblingsOf } from "./state/app-names.ts";
 import { isSelectedAlike } from "./notification/resolving/match.ts";
 import type { CommitNode, PullRequest, Repository } from "./git/relation.ts";
 import type { FleetChange, GitRepoRecord, RecordChange } from "./fleet/record.ts";
@@ -255,9 +255,10 @@ function takeGitRepo(state: CoreState, uid: string, now: number): void {
 
 function recheckSiblings(state: CoreState, before: GitRepoRecord | null, after: GitRepoRecord | null): void {
   if (!state.isSynced || hasSameRules(before, after)) return;
+  forgetAppNames(state, before, after);
   for (const gitRepo of [before, after].filter((it) => it !== null)) {
     recheckRules(state, gitRepo);
-    touchGitRepos(state, forgetAppNames(state, gitRepo));
+    touchGitRepos(state, siblingsOf(state, gitRepo));
   }
 }
 

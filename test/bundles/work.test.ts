@@ -1,26 +1,77 @@
 import { expect, test } from "vitest";
+import { countWork } from "./count-work.ts";
 import { bundles, startEstate } from "./estate.ts";
 
-/** The verdicts on the GitRepo for one merge. */
-async function workOfMerge(apps: number) {
-  const folders = Array.from({ length: apps }, (_, index) => [`apps/a${index}`, `acme/a${index}:1`] as const);
-  await using it = await startEstate({ files: bundles(Object.fromEntries(folders)) });
-  const { decided } = it.stage.state;
-  const set = decided.set.bind(decided);
-  let verdicts = 0;
-  decided.set = (uid, ms) => ((verdicts += 1), set(uid, ms));
+const manyApps = (count: number, tag = 1) =>
+  bundles(Object.fromEntries(Array.from({ length: count }, (_, index) => [`apps/a${index}`, `acme/a${index}:${tag}`])));
+
+/** The work for one merge, and for one move of a pin, in a GitRepo that has a status, a comment, a chat and a history. */
+async function workAmong(apps: number) {
+  await using work = await countWork();
+  await using it = await startEstate({ files: manyApps(apps) });
+  const before = await it.merge("Bump", bundles({ "apps/a1": "acme/a1:2" }));
+  expect(Object.values(await work.take()), "each kind of work is seen at the start").not.toContain(0);
   const { sha } = await it.merge("Bump", bundles({ "apps/a0": "acme/a0:2" }));
   expect(await it.stateOn(sha)).toMatch(/^success/);
-  return verdicts;
+  const merge = await work.take();
+  const pinTo = async (commit: string) => {
+    it.stage.fleet.setRevision("house", commit);
+    await it.stage.pass(120_000);
+    return await work.take();
+  };
+  await pinTo(before.sha);
+  return { merge, pin: await pinTo(sha) };
 }
 
-test("each verdict reads all apps, so a merge among ten times as many must not need more of them", async () => {
-  expect(await workOfMerge(150)).toBeLessThanOrEqual((await workOfMerge(15)) + 3);
+test("each verdict reads all apps, so a commit among ten times as many must not need more of them", async () => {
+  const [few, many] = [await workAmong(15), await workAmong(150)];
+  expect(many.merge.judged).toBeLessThanOrEqual(few.merge.judged + 3);
+  expect(many).toMatchInlineSnapshot(`
+    {
+      "merge": {
+        "bundleReports": 3,
+        "judged": 13,
+        "listsCompressed": 1,
+        "named": 0,
+        "stagesFound": 0,
+        "streamsSerialised": 15,
+      },
+      "pin": {
+        "bundleReports": 4,
+        "judged": 13,
+        "listsCompressed": 1,
+        "named": 0,
+        "stagesFound": 0,
+        "streamsSerialised": 16,
+      },
+    }
+  `);
+});
+
+test("the work for a message, when one merge changes 20 GitRepos that report to a webhook", async () => {
+  const gitRepos = Array.from({ length: 20 }, (_, index) => ({ name: `a${index}`, paths: [`apps/a${index}`] }));
+  await using work = await countWork();
+  await using it = await startEstate({ files: manyApps(20), gitRepos, isSilent: true });
+  let messages = 0;
+  it.stage.receiver = (_, take) => ((messages += 1), take());
+  await it.stage.notify("hook", { destinations: [{ name: "hook", webhook: { url: it.stage.receiverUrl } }] });
+  await work.take();
+  await it.merge("Bump all", manyApps(20, 2));
+  expect(messages).toBe(20);
+  expect(await work.take()).toMatchInlineSnapshot(`
+    {
+      "bundleReports": 0,
+      "judged": 375,
+      "listsCompressed": 0,
+      "named": 0,
+      "stagesFound": 0,
+      "streamsSerialised": 480,
+    }
+  `);
 });
 
 test("an app's trouble among many is judged within a second of Fleet's report", async () => {
-  const folders = Array.from({ length: 60 }, (_, index) => [`apps/a${index}`, `acme/a${index}:1`] as const);
-  await using it = await startEstate({ files: bundles(Object.fromEntries(folders)) });
+  await using it = await startEstate({ files: manyApps(60) });
   const { memories, inventory } = it.stage.state;
   const [[uid, memory]] = [...memories] as [[string, NonNullable<ReturnType<typeof memories.get>>]];
   const reported = () => [...inventory.view(uid)!.bundleDeployments.values()].filter((one) => !one.nonModified).length;

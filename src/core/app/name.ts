@@ -68,10 +68,15 @@ function oldestFirst({ gitRepo: one }: ToName, { gitRepo: other }: ToName): numb
   return one.creationMs - other.creationMs || (`${one.namespace}/${one.name}` < `${other.namespace}/${other.name}` ? -1 : 1);
 }
 
+/** True if each bundle of the GitRepo is an app of its own. That stays so when only one is left. */
+export function hasSeveralApps({ isDivided, bundles }: Pick<ToName, "isDivided" | "bundles">): boolean {
+  return isDivided === true || bundles.length > 1;
+}
+
 function sourceOf(toName: ToName): Source {
-  const { gitRepo, isGranted, bundles, production } = toName;
+  const { gitRepo, isGranted, production } = toName;
   const { namespace, name, repo, branch, revision, paths } = gitRepo;
-  const isDivided = toName.isDivided === true || bundles.length > 1;
+  const isDivided = hasSeveralApps(toName);
   const place = { namespace, gitRepo: name, repo, branch, paths, isPinned: revision !== "" || undefined } as const;
   return { ...place, isGranted, labels: stageLabelsOf(gitRepo), isDivided, production, toName };
 }

@@ -1,5 +1,5 @@
 import { type ProductionByBundle, anyProduction } from "../app/lone-words.ts";
-import { type GitRepoNames, type Past, type ToName, namesOf } from "../app/name.ts";
+import { type GitRepoNames, type Past, type ToName, hasSeveralApps, namesOf } from "../app/name.ts";
 import { streamsNamed } from "../delivery/stream/state.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
 import type { GitRepoView, Inventory } from "../fleet/inventory.ts";
@@ -27,14 +27,24 @@ export function withAppNames(state: CoreState, view: GitRepoView): GitRepoView {
   return { ...view, gitRepo: { ...gitRepo, ...state.appNames.get(gitRepo.uid)?.names } };
 }
 
-/**
- * Forgets the app names that may depend on a GitRepo which was created, changed or deleted. Returns the affected GitRepos: those
- * of the same repository, and those whose names differ only in a stage.
- */
-export function forgetAppNames({ gitRepos, appNames }: CoreState, gitRepo: GitRepoRecord): readonly GitRepoRecord[] {
-  const siblings = [...new Set([...gitRepos.of(repositoryKeyOf(gitRepo.repo)), ...gitRepos.namedLike(gitRepo)])];
-  for (const { uid } of [gitRepo, ...siblings]) appNames.delete(uid);
-  return siblings;
+/** The GitRepos whose names may depend on this one: those of the same repository, and those whose names differ only in a stage. */
+export function siblingsOf({ gitRepos }: CoreState, gitRepo: GitRepoRecord): readonly GitRepoRecord[] {
+  return [...new Set([...gitRepos.of(repositoryKeyOf(gitRepo.repo)), ...gitRepos.namedLike(gitRepo)])];
+}
+
+/** Forgets the app names that may depend on a GitRepo which was created, changed or deleted. */
+export function forgetAppNames(state: CoreState, before: GitRepoRecord | null, after: GitRepoRecord | null): void {
+  if (before !== null && after !== null && isNamedAlike(before, after)) return;
+  for (const gitRepo of [before, after].filter((it) => it !== null))
+    for (const { uid } of [gitRepo, ...siblingsOf(state, gitRepo)]) state.appNames.delete(uid);
+}
+
+/** Names depend on whether a GitRepo is pinned, but not on its revision. So a promotion by a pin names nothing anew. */
+function isNamedAlike(one: GitRepoRecord, other: GitRepoRecord): boolean {
+  const areBothPinned = one.revision !== "" && other.revision !== "";
+  return (
+    isSelectedAlike(areBothPinned ? { ...one, revision: other.revision } : one, other) && isSameValue(one.paths, other.paths)
+  );
 }
 
 function isCurrent({ toName, deploymentCount }: KeptNames, view: GitRepoView, past: Past): boolean {
@@ -44,8 +54,9 @@ function isCurrent({ toName, deploymentCount }: KeptNames, view: GitRepoView, pa
     return now !== undefined && !now.deleting && now.releaseName === releaseName && now.releaseNamespace === releaseNamespace;
   };
   return (
-    isSelectedAlike(gitRepo, view.gitRepo) &&
-    isSameValue([gitRepo.paths, toName.isDivided, toName.cutFolders], [view.gitRepo.paths, past.isDivided, past.cutFolders]) &&
+    isNamedAlike(gitRepo, view.gitRepo) &&
+    hasSeveralApps(toName) === hasSeveralApps({ ...past, bundles }) &&
+    isSameValue(toName.cutFolders, past.cutFolders) &&
     (deploymentCount ?? view.bundleDeployments.size) === view.bundleDeployments.size &&
     bundles.length === presentBundles(view).length &&
     bundles.every(isAlike)

@@ -66,7 +66,7 @@ export class Stagings {
   follow(uid: string, { before, change }: { before: FleetRecord | undefined; change: RecordChange }): void {
     const after = change.kind === "put" ? change.record : undefined;
     const isProvisional = [...(this.#kept.get(uid)?.bySet.values() ?? [])].some((it) => it.fleetTargets.isProvisional);
-    if (!isProvisional && before !== undefined && after !== undefined && isPlacedAlike(before, after)) return;
+    if (!isProvisional && isPlacedAlike(before, after)) return;
     this.#kept.delete(uid);
     this.appClusters.clear();
   }
@@ -79,7 +79,9 @@ export class Stagings {
   }
 }
 
-function isPlacedAlike(before: FleetRecord, after: FleetRecord): boolean {
+function isPlacedAlike(before: FleetRecord | undefined, after: FleetRecord | undefined): boolean {
+  // A Job comes and goes with each commit, and places nothing.
+  if (before === undefined || after === undefined) return (before ?? after)?.kind === "Job";
   if (before.kind === "Bundle" && after.kind === "Bundle") return isSameValue(before.stageTargets, after.stageTargets);
   if (before.kind !== "Cluster" || after.kind !== "Cluster") return after.kind !== "ClusterGroup";
   return before.displayName === after.displayName && isSameValue(before.labels, after.labels);

@@ -47,10 +47,14 @@ const packed = new WeakMap<readonly SeenBundle[], string | undefined>();
  * affects only the first rollout after a restart.
  */
 export function packBundles(bundles: readonly SeenBundle[]): string | undefined {
-  const fitting = (list: readonly SeenBundle[]) => [deflated(list)].find((it) => it.length <= packedLengthMax);
   const slim = ({ versions: _versions, byVariant: _byVariant, running: _running, parts: _parts, ...it }: SeenBundle) => it;
-  if (!packed.has(bundles)) packed.set(bundles, fitting(bundles) ?? fitting(bundles.map(slim)));
+  if (!packed.has(bundles)) packed.set(bundles, compress(bundles) ?? compress(bundles.map(slim)));
   return packed.get(bundles);
+}
+
+function compress(bundles: readonly SeenBundle[]): string | undefined {
+  const text = deflated(bundles);
+  return text.length <= packedLengthMax ? text : undefined;
 }
 
 type Bundles = readonly SeenBundle[] | undefined;

@@ -1,6 +1,6 @@
 import { commitUrls } from "../../message/links/commit-urls.ts";
 import { reportedText } from "../../message/compose.ts";
-import type { ForHistory, HistoryLandings } from "../../message/history/for-history.ts";
+import type { HistoryLandings } from "../../message/history/for-history.ts";
 import type { Message } from "../../message/message.ts";
 import { mayConcern } from "../../pull-requests/folders.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
@@ -8,7 +8,7 @@ import { changesNoBundle, copiedAs, hasLeft, impactOf, isCertain, isOpen, mayHav
 import type { Knowledge } from "../../state/knowledge.ts";
 import type { Draft } from "../pass.ts";
 import { namedPullRequests, newsIn, withoutState } from "./pull-request-news.ts";
-import { bundlesReportOf } from "./report-bundles.ts";
+import type { BundlesReport } from "../../message/history/bundles-report.ts";
 
 /** The most pushes whose title is fetched, as after a restart. Each costs a request, so older pushes go without a title. */
 const askedPushesMax = 10;
@@ -18,7 +18,7 @@ export function historyLandings(
   draft: Draft,
   message: Message,
   knowledge: Knowledge,
-): (HistoryLandings & Pick<ForHistory, "bundles">) | null {
+): (HistoryLandings & { readonly ofBundles: BundlesReport["landings"] }) | null {
   const { ledger, rollout, journal } = draft;
   const { listed, others } = newsIn(draft);
   const news = [...listed, ...others];
@@ -52,7 +52,7 @@ export function historyLandings(
     isShared: !isCertain(entry) || undefined,
   }));
   return {
-    bundles: bundlesReportOf(draft, landings),
+    ofBundles: landings,
     unapplied: unapplied.map((entry) => matched.find((it) => it.number === entry.number) ?? asPush(entry)),
     pushes: news.filter((it) => it.number === 0).map(asPush),
     lastChange: last && withoutState(lastPullRequests[0] ?? asPush(last)),

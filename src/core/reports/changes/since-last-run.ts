@@ -72,13 +72,15 @@ function followed(known: LastRun, { runs, rollout }: { runs: string; rollout: Ro
   if (touched === undefined && rollout.key.commit === runs) return known;
   const byName = rollout.targetBundles?.byName;
   const names = new Set(touched);
+  const asApplied = (it: BundleFacts) => {
+    const now = byName?.get(it.name);
+    const keepsResources = now?.facts.keepsResources;
+    return now?.isApplied === true && keepsResources !== it.keepsResources ? { ...it, keepsResources } : it;
+  };
   return {
     previous,
-    bundles: bundles?.map((it) => {
-      const now = byName?.get(it.name);
-      const keepsResources = now?.facts.keepsResources;
-      return now?.isApplied === true && keepsResources !== it.keepsResources ? { ...it, keepsResources } : it;
-    }),
+    // A list that stays the same object is not compressed again.
+    bundles: bundles?.some((it) => asApplied(it) !== it) === true ? bundles.map(asApplied) : bundles,
     touched: (bundles ?? []).map((it) => it.name).filter((it) => names.has(it) || byName?.get(it)?.isChanged === true),
     ...(beside && { beside }),
   };

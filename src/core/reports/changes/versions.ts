@@ -4,7 +4,7 @@ import { type Version, isSameVersion, isTag, listedVersions } from "../../fleet/
 import { imageChanges, imagesMax } from "../../message/changes.ts";
 import type { BundleTags } from "../../pull-requests/value-tags.ts";
 import type { BundleChange, Changes } from "../../verdict/bundles/bundle-changes.ts";
-import type { BundleFacts, Rollout } from "../../verdict/rollout.ts";
+import type { BundleFacts, Rollout, TargetBundles } from "../../verdict/rollout.ts";
 import { bestVersions, runningImages, withConfirmedImages } from "../../verdict/bundles/running-images.ts";
 import { attemptOf } from "../../delivery/stream/receiver-position.ts";
 import type { Draft } from "../pass.ts";
@@ -23,10 +23,20 @@ export function versionsOf({ rollout, ledger, journal }: Sources & Pick<Draft, "
   return listedVersions([...pinOf(rollout), ...ofValues, ...bundlesOnTarget(rollout).flatMap(bestVersions)]);
 }
 
+/** All streams of a verdict get the same list, so that it is also compressed only once for them (storage/stored-bundles.ts). */
+const sortedLists = new WeakMap<TargetBundles, readonly BundleFacts[]>();
+
 /** Sorted by name, because the order of Fleet's objects differs after a restart, and must not cost a write. */
 export function bundlesOnTarget({ targetBundles }: Rollout): readonly BundleFacts[] {
-  const bundles = [...(targetBundles?.byName.values() ?? [])].filter((it) => it.isOnTarget).map((it) => it.facts);
-  return bundles.sort((one, other) => (one.name < other.name ? -1 : 1));
+  if (targetBundles === undefined) return [];
+  const known = sortedLists.get(targetBundles);
+  if (known !== undefined) return known;
+  const bundles = [...targetBundles.byName.values()].filter((it) => it.isOnTarget).map((it) => it.facts);
+  sortedLists.set(
+    targetBundles,
+    bundles.sort((one, other) => (one.name < other.name ? -1 : 1)),
+  );
+  return bundles;
 }
 
 /** Adds the images that a rollout changes in Helm values, and drops those that the workloads contradict. */

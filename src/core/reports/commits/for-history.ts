@@ -11,7 +11,7 @@ import { emptyLedger } from "../../pull-requests/ledger.ts";
 import { cut } from "../../text/cut.ts";
 import { showsSuccess } from "../../delivery/stream/journal.ts";
 import { hasGap, historyLandings } from "../changes/history-landings.ts";
-import { bundlesText, causesText } from "../changes/report-bundles.ts";
+import { bundlesReportOf, bundlesText, causesText } from "../changes/report-bundles.ts";
 import { versionsOf } from "../changes/versions.ts";
 import { withPullRequests } from "./draft.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
@@ -29,8 +29,9 @@ const pathMax = 200;
 export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowledge): Message | null {
   const { rollout, journal, gate } = draft;
   const message = withPullRequests(draft, bare, knowledge);
-  const landings = historyLandings(draft, bare, knowledge);
-  if (message === null || landings === null) return null;
+  const listed = historyLandings(draft, bare, knowledge);
+  if (message === null || listed === null) return null;
+  const { ofBundles, ...landings } = listed;
   const listedAfter = lateBeginningOf(draft);
   const isUnlisted = hasGap(draft) && listedAfter === undefined;
   // A chart has no pull requests that could be missing.
@@ -38,6 +39,7 @@ export function withHistoryDetails(draft: Draft, bare: Message, knowledge: Knowl
   const landingsCount = Math.max(concernedBy(message).length, landings.pushes?.length ?? 0);
   const { firstLine: title, author } = reportedText(knowledge.commitText?.(rollout.key.commit) ?? { firstLine: "", author: "" });
   const forHistory: ForHistory = {
+    bundles: bundlesReportOf(draft, ofBundles),
     ...landings,
     change: journal.turns.at(-1)?.change,
     title,
