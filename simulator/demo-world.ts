@@ -29,15 +29,17 @@ export interface DemoWorldOptions {
   readonly validatesGitHub?: boolean;
 }
 
+/** The label `env` of each cluster. Signalman finds the stages there. */
+const stages = { berlin: "staging", lisbon: "production", tokyo: "production" } as const;
+
 /** The names of everything that the demo's world begins with. */
 export const demoNames = {
   namespace: "fleet-default",
   gitRepo: "shop",
   repository: "acme/shop",
   repo: "https://github.com/acme/shop.git",
-  clusters: ["berlin", "lisbon", "tokyo"],
-  /** The label `env` of each cluster. Signalman finds the stages there. */
-  stages: { berlin: "staging", lisbon: "production", tokyo: "production" },
+  clusters: Object.keys(stages) as readonly (keyof typeof stages)[],
+  stages,
 } as const;
 
 /** The common layout: one GitRepo, and a folder for each app. */

@@ -60,9 +60,16 @@ function judged(rule: Rule, snapshot: Snapshot, { holds }: { holds: boolean }): 
   return { ...judgement, rollout: { ...judgement.rollout, stages } };
 }
 
+/** Each rule asks several times, and one answer reads all BundleDeployments. */
+const stagingsOfSnapshots = new WeakMap<Snapshot, Stagings>();
+
 /** The stages of the GitRepo under the rule's targets. Its GitRepo must have the names of its apps. */
-export function liveStaging({ targets }: Rule, { cluster, live, stageSources }: Snapshot): Staging | undefined {
-  return stageSources && new Stagings(cluster.inventory).of({ view: live.view, targets, sources: () => stageSources });
+export function liveStaging({ targets }: Rule, snapshot: Snapshot): Staging | undefined {
+  const { cluster, live, stageSources } = snapshot;
+  if (stageSources === undefined) return undefined;
+  const stagings = stagingsOfSnapshots.get(snapshot) ?? new Stagings(cluster.inventory);
+  stagingsOfSnapshots.set(snapshot, stagings);
+  return stagings.of({ view: live.view, targets, sources: () => stageSources });
 }
 
 /** The settle time cannot have begun before the rollout, or before the target's agents last reported. */

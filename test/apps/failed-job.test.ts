@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { bundles, startEstate } from "../bundles/estate.ts";
+import { bundles, startEstate, withoutBundle } from "../bundles/estate.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
 import { apps, failsMs, plain, shipped } from "./on-call.ts";
 
@@ -112,7 +112,7 @@ describe.each(["0.16", "0.17"] as const)("on Fleet %s", (fleetVersion) => {
   test("a removal is held up, because a Job that fails deletes nothing", async () => {
     await using it = await startStory({ files, fleetVersion });
     await it.merge("Tidy", unreadable("cart"));
-    await it.merge("No wiki", { "apps/wiki/fleet.yaml": null, "apps/wiki/main.yaml": null }, deploysMs);
+    await it.merge("No wiki", withoutBundle("apps/wiki"), deploysMs);
     expect(it.headline(2)).toBe("⚠️ wiki is held up by #1");
     await it.agreed();
     await it.merge("Repair", readable("cart"), deploysMs);

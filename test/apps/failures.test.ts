@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { bundles } from "../bundles/estate.ts";
+import { bundles, withoutBundle } from "../bundles/estate.ts";
 import { columnsOf } from "../samples/ask-history.ts";
 import { apps, failsMs, shipped, startOnCall } from "./on-call.ts";
 
 const files = apps("cart", "pay", "wiki");
 const image = (app: string, name: string) => bundles({ [`apps/${app}`]: name });
-const removed = (app: string) => ({ [`apps/${app}/fleet.yaml`]: null, [`apps/${app}/main.yaml`]: null });
+const removed = (app: string) => withoutBundle(`apps/${app}`);
 
 /** The wiki is sick in prod, and everybody knows. */
 async function besideSickWiki(notifications: Record<string, object> = {}) {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bundles } from "../bundles/estate.ts";
+import { bundles, withoutBundle } from "../bundles/estate.ts";
 import { apps, copied, failsMs, type OnCall, shipped, startOnCall } from "./on-call.ts";
 
 // The events about a GitRepo and about a bundle on a cluster, where several apps share the GitRepo.
@@ -66,7 +66,7 @@ test("BundleFailed is not repeated for an unrelated commit, and ends when its bu
   await it.pass();
   await it.merge("Cart", image("cart", "acme/cart:2"), failsMs);
   expect(logged(it).map(({ type }) => type)).toEqual(["BundleFailed", "BundleFailed"]);
-  await it.merge("Drop", { "apps/pay/fleet.yaml": null, "apps/pay/main.yaml": null });
+  await it.merge("Drop", withoutBundle("apps/pay"));
   it.stage.fleet.removeGitRepo("house");
   await it.pass();
   expect(logged(it)).toMatchObject(

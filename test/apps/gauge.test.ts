@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bundles } from "../bundles/estate.ts";
+import { bundles, withoutBundle } from "../bundles/estate.ts";
 import { apps, failsMs, startOnCall } from "./on-call.ts";
 
 // outages.test.ts checks the gauge beside the pager. These are the rules that only the gauge has.
@@ -12,7 +12,7 @@ test("the gauge keeps a series while a fix is on its way, also through a restart
   await it.merge("Still wrong", bundles({ "apps/pay": "nowhere/pay:3" }), 60_000);
   await it.stage.restart(0);
   expect(it.gauge()).toEqual(["prod pay down", "staging pay down"]);
-  await it.merge("Drop", { "apps/pay/fleet.yaml": null, "apps/pay/main.yaml": null }, 120_000);
+  await it.merge("Drop", withoutBundle("apps/pay"), 120_000);
   expect(it.gauge()).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { tablesOf } from "../../src/commands/board/columns.ts";
-import { bundles } from "../bundles/estate.ts";
+import { bundles, withoutBundle } from "../bundles/estate.ts";
 import { app, failsMs } from "../bundles/pod-estate.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
 import { gather } from "./gather.ts";
@@ -10,7 +10,7 @@ import { gather } from "./gather.ts";
 
 const onOne = [{ name: "house", paths: ["apps"], cluster: "c1" }];
 const appsNamed = (...names: readonly string[]) => bundles(Object.fromEntries(names.map((it) => [`apps/${it}`, `${it}:1`])));
-const without = (name: string) => ({ [`apps/${name}/fleet.yaml`]: null, [`apps/${name}/main.yaml`]: null });
+const without = (name: string) => withoutBundle(`apps/${name}`);
 
 function chart(folder: string, version: string, more: { defaultNamespace?: string; releaseName?: string | undefined } = {}) {
   const helm = { releaseName: more.releaseName, repo: "https://charts.example.test", chart: "store", version };

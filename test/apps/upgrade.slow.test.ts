@@ -15,8 +15,7 @@ import {
 import { endOutages, playOutages, running, series, statusRows, takeNews } from "../upgrade/guessed-stages.ts";
 import { shipped } from "./on-call.ts";
 import { askHistory, columnsOf } from "../samples/ask-history.ts";
-import { shownHistory } from "../../src/core/history/kept-history.ts";
-import type { RolloutHistory } from "../../src/core/history/rollout-history.ts";
+import { sweptHistories } from "../samples/swept-histories.ts";
 
 // An upgrade while alerts are open. test/upgrade/write-open-alerts.ts wrote each file with the version that it is named after.
 
@@ -53,17 +52,6 @@ function openAlerts(posts: readonly Post[]): readonly string[] {
   return [...last].flatMap(([alert, page]) => (page.startsWith("trigger") ? alert : [])).toSorted();
 }
 
-/** The histories as readers see them once Signalman has marked those that its stages have replaced. */
-function afterSweep(all: readonly RolloutHistory[]): readonly RolloutHistory[] {
-  const divided = new Set(all.flatMap((it) => (it.target === "" ? [] : it.gitRepo)));
-  const last = { writer: "", sequence: 0, createdMs: 0 };
-  return all.map((history) =>
-    history.target === "" && divided.has(history.gitRepo)
-      ? shownHistory({ history, last, unkeptMs: history.current.sinceMs })
-      : history,
-  );
-}
-
 describe.each(readdirSync(folder))("an upgrade from %s", (file) => {
   const left = JSON.parse(readFileSync(join(folder, file), "utf8")) as LeftBehind;
   const open = openAlerts(left.pages);
@@ -89,7 +77,7 @@ describe.each(readdirSync(folder))("an upgrade from %s", (file) => {
     await heal(world);
     expect(pagesOf(world.posts).toSorted()).toEqual(open.map((it) => `resolve ${it}`));
     expect(beginnings(), "each history stays").toEqual(expect.arrayContaining(stored));
-    const histories = afterSweep(world.stage.histories.all);
+    const histories = sweptHistories(world.stage, world.now());
     expect(askHistory("history", histories, { name: "house" }).text()).toContain("Cart and shop 1.1");
     const states = columnsOf(askHistory("status", histories, { pullRequest: 1, name: "house" }), "STATE");
     expect(states).toContainEqual(expect.stringMatching(/^(?:runs|ran)$/));

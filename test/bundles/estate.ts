@@ -59,6 +59,11 @@ export function bundles(images: Readonly<Record<string, string>>): Files {
   return Object.fromEntries(files) as Files;
 }
 
+/** The change that deletes a folder of `bundles`. */
+export function withoutBundle(folder: string): Files {
+  return { [`${folder}/fleet.yaml`]: null, [`${folder}/main.yaml`]: null };
+}
+
 export type Estate = Awaited<ReturnType<typeof startEstate>>;
 export type Part = ReturnType<Estate["partsOf"]>[number];
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { verdictOf } from "../../simulator/world/comment-table.ts";
 import type { Brief } from "../../src/core/event-schema/brief-data.ts";
-import { bundles, type Estate, startEstate } from "./estate.ts";
+import { bundles, type Estate, startEstate, withoutBundle } from "./estate.ts";
 
 const files = bundles({ "apps/shop": "acme/shop:2.4.0", "apps/pay": "acme/pay:1" });
 const failsMs = 1_800_000;
@@ -38,7 +38,7 @@ test("the stages of GitRepos come from their names, and a removed app is not cal
     { name: "apps-prod", paths: ["apps"], cluster: "c2" },
   ];
   await using it = await startEstate({ files, gitRepos });
-  await it.merge("Drop", { "apps/pay/fleet.yaml": null, "apps/pay/main.yaml": null }, 120_000);
+  await it.merge("Drop", withoutBundle("apps/pay"), 120_000);
   expect(verdictOf(it.comment(1))).toBe("✅ pay is removed from dev and prod");
   expect(chatOf(it)).toContain("✅ pay is removed from prod · Drop by author1");
 });

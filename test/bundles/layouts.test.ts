@@ -4,7 +4,7 @@ import type { Answer } from "../../src/commands/terminal/view.ts";
 import { appsOf } from "../../src/core/history/questions/apps.ts";
 import { nothingPresent } from "../../src/core/history/questions/present.ts";
 import { columnsOf } from "../samples/ask-history.ts";
-import { bundles, startEstate } from "./estate.ts";
+import { bundles, startEstate, withoutBundle } from "./estate.ts";
 
 const table = (answer: Answer) => columnsOf(answer, "APP", "STAGE", "VERSION", "STATE", "TITLE");
 
@@ -94,7 +94,7 @@ test("a GitRepo's only bundle keeps its past when others come, and a removed one
   await using it = await startEstate({ files: bundles({ "apps/wiki": "acme/wiki:1" }) });
   await it.merge("Two", bundles({ "apps/wiki": "acme/wiki:2" }));
   await it.merge("More", bundles({ "apps/mail": "acme/mail:1", "apps/logs": "acme/logs:1" }));
-  await it.merge("Less", { "apps/logs/fleet.yaml": null, "apps/logs/main.yaml": null });
+  await it.merge("Less", withoutBundle("apps/logs"));
   expect(table(it.status())).toEqual([
     "mail | mail:1 | deployed | #2 More",
     "wiki | wiki:2 | deployed | #1 Two",

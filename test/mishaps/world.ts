@@ -1,12 +1,11 @@
-import { bundles } from "../bundles/estate.ts";
+import { bundles, withoutBundle } from "../bundles/estate.ts";
 import { apps } from "../apps/on-call.ts";
 import { deploysMs, startWorld, type WorldOptions } from "../stages/world.ts";
-import { keptAddresses } from "../../src/commands/run/sweep-histories.ts";
-import { historyName, shownHistory } from "../../src/core/history/kept-history.ts";
+import { sweptHistories } from "../samples/swept-histories.ts";
 import { askHistory } from "../samples/ask-history.ts";
 
 export const release = (app: string, tag = 2) => bundles({ [`apps/${app}`]: `acme/${app}:${tag}` });
-export const removal = (app: string) => ({ [`apps/${app}/fleet.yaml`]: null, [`apps/${app}/main.yaml`]: null });
+export const removal = (app: string) => withoutBundle(`apps/${app}`);
 
 /** The GitRepo's targets, which choose clusters by their label `stage`. */
 export const selecting = (...stages: readonly string[]) => ({
@@ -31,14 +30,8 @@ export async function startShop(options: Partial<WorldOptions> = {}) {
     fleet,
     /** Like `status`, once Signalman has marked the histories that it no longer keeps. */
     sweptStatus(gitRepo?: string) {
-      const kept = keptAddresses(it.stage.state);
-      const last = { writer: "", sequence: 0, createdMs: 0 };
-      const asked = it.stage.histories.all.filter((history) => gitRepo === undefined || history.gitRepo === gitRepo);
-      const histories = asked.map((history) => {
-        const isKept = history.deletedMs !== undefined || kept.has(`${history.namespace}/${historyName(history)}`);
-        return shownHistory({ history, last, unkeptMs: isKept ? undefined : it.now() });
-      });
-      return askHistory("status", histories);
+      const asked = sweptHistories(it.stage, it.now()).filter((history) => gitRepo === undefined || history.gitRepo === gitRepo);
+      return askHistory("status", asked);
     },
     setChartFault: (fault: "serverDown" | "versionGone" | null) => fleet.mishaps.setChartFault("apps/cache", fault),
     deleteBundle: (app: string) =>

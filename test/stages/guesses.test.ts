@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bundles } from "../bundles/estate.ts";
+import { bundles, withoutBundle } from "../bundles/estate.ts";
 import {
   addGitRepo,
   pagingProduction,
@@ -114,7 +114,7 @@ test("a commit that changes an app and adds or removes its sibling uninstalls no
   await it.merge("Both", bundles({ "workbench/shop-staging": "acme/shop:2", "workbench/shop-prod": "acme/shop:2" }));
   await it.stage.pass(180_000);
   expect(takeNews(it)).toEqual([expect.stringMatching(/^✅ shop .* staging/)]);
-  const removed = { "workbench/shop-prod/fleet.yaml": null, "workbench/shop-prod/main.yaml": null };
+  const removed = withoutBundle("workbench/shop-prod");
   await it.merge("Alone", { ...bundles({ "workbench/shop-staging": "acme/shop:3" }), ...removed });
   await it.stage.pass(180_000);
   expect(takeNews(it)).toEqual(["✅ shop-staging (shop 2 → 3) is deployed to prod", "🗑️ shop is uninstalled from prod"]);

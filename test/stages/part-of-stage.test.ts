@@ -3,7 +3,7 @@ import { viewAt } from "../../src/commands/board/view-at.ts";
 import { appsOf } from "../../src/core/history/questions/apps.ts";
 import { nothingPresent } from "../../src/core/history/questions/present.ts";
 import { failsMs } from "../apps/on-call.ts";
-import { bundles } from "../bundles/estate.ts";
+import { bundles, withoutBundle } from "../bundles/estate.ts";
 import { columnsOf } from "../samples/ask-history.ts";
 import { chart, deploysMs, startWorld, tags } from "./world.ts";
 
@@ -104,7 +104,7 @@ test("two pull requests for two clusters in one rollout each get their own verdi
 
 test("an app that leaves one cluster has not left the stage", async () => {
   await using it = await startSites();
-  await it.merge("Drop", { "sites/mole/wiki/fleet.yaml": null, "sites/mole/wiki/main.yaml": null }, deploysMs);
+  await it.merge("Drop", withoutBundle("sites/mole/wiki"), deploysMs);
   expect([...it.headlines(), ...(await it.toldTo(1))]).toEqual(
     Array(3).fill(expect.stringMatching(/wiki .* from prod \(mole\)$/)),
   );

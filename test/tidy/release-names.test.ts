@@ -1,6 +1,7 @@
-import { globSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { writtenFiles } from "../../scripts/wrap/written-files.ts";
 
 const root = join(import.meta.dirname, "../..");
 const read = (file: string) => readFileSync(join(root, file), "utf8");
@@ -16,7 +17,7 @@ function commentsWithCommit(source: string): readonly string[] {
 }
 
 test("no comment in src names a release by its commit", () => {
-  const files = globSync("src/**/*.{ts,tsx}", { cwd: root });
+  const files = writtenFiles("*.{ts,tsx}").filter((it) => it.startsWith("src/"));
   expect(files.length).toBeGreaterThan(100);
   expect(files.flatMap((file) => commentsWithCommit(read(file)).map((it) => `${file}: ${it}`))).toEqual([]);
 });

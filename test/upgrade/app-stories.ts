@@ -1,10 +1,10 @@
 import type { KeptHistory } from "../../src/core/history/kept-history.ts";
 import { apps, failsMs, type OnCall, shipped, startOnCall } from "../apps/on-call.ts";
-import { bundles } from "../bundles/estate.ts";
+import { bundles, withoutBundle } from "../bundles/estate.ts";
 import { everyCluster } from "../workloads/downstream.ts";
 
 const image = (app: string, name: string) => bundles({ [`apps/${app}`]: name });
-const removed = (app: string) => ({ [`apps/${app}/fleet.yaml`]: null, [`apps/${app}/main.yaml`]: null });
+const removed = (app: string) => withoutBundle(`apps/${app}`);
 const names = ["cart", "disks", "mail", "pay", "radio", "wiki"];
 
 /**

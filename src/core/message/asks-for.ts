@@ -45,9 +45,11 @@ export function withStages(rule: Rule, bare: Message, stages: readonly Stage[]):
   return accepted.length === 0 ? message : { ...bare, stages: accepted };
 }
 
+const stageFields: ReadonlySet<string> = new Set(["stage", "stages", "production"]);
+
 /** True if the rule's `when` may tell stages apart. */
 export function readsStage({ when }: Rule): boolean {
-  return when !== null && /\b(?:stages?|production)\b/.test(when.source);
+  return when !== null && when.fields.flatMap((it) => it.split(".")).some((it) => stageFields.has(it));
 }
 
 function acceptedStages(rule: Rule, message: Message): readonly Stage[] {

@@ -7,6 +7,7 @@ import type { Lost } from "../state/losses.ts";
 import type { Absences, Untargeted } from "../verdict/tracking/absences.ts";
 import { type RolloutMemory, noteAbsences } from "../verdict/tracking/memory.ts";
 import { track } from "../verdict/tracking/track.ts";
+import { bundlesBeforeSync } from "../verdict/ready-rule/why-not-applied.ts";
 
 // Fleet deletes a GitRepo's Bundle only in a Job, or together with the GitRepo. Any other deletion is somebody's own doing, and
 // git still wants the Bundle. Its stand-ins (fleet/stand-ins.ts) are in the inventory until it returns, or a later Job is done.
@@ -44,10 +45,8 @@ export function dropStandIns(inventory: Inventory, memory: RolloutMemory | undef
 }
 
 /** Fleet observes a forced sync before it makes the Job, so the commit can look applied for a moment. The Bundles show better. */
-function awaitsForcedSync({ gitRepo, bundles }: GitRepoView): boolean {
-  return [...bundles.values()].some(
-    (it) => it.isStandIn !== true && (it.forceSyncGeneration ?? 0) !== gitRepo.forceSyncGeneration,
-  );
+function awaitsForcedSync(view: GitRepoView): boolean {
+  return bundlesBeforeSync(view).some((it) => it.isStandIn !== true);
 }
 
 function attemptOf({ gitRepo }: GitRepoView): string {

@@ -181,9 +181,10 @@ export function statementOf(message: Message, said: AppVerdict & AppsInStage): s
   const ofCause = statementOfCause(message, said);
   if (ofCause !== undefined) return ofCause;
   const fits = (statement: string) => statement.length + (said.rest ?? "").length <= statementMax;
-  const withVersions = [said.apps, said.apps.map(withoutFormerVersion), said.apps.map(withShortVersion)];
-  const fitting = withVersions.map((it) => wholeStatementOf(message, { ...said, apps: it })).find(fits);
-  if (fitting !== undefined) return fitting;
+  for (const shorten of [(it: NamedApp) => it, withoutFormerVersion, withShortVersion]) {
+    const statement = wholeStatementOf(message, { ...said, apps: said.apps.map(shorten) });
+    if (fits(statement)) return statement;
+  }
   const apps = said.apps.map(withoutVersion);
   const bare = wholeStatementOf(message, { ...said, apps });
   if (fits(bare) || apps.length === 1) return bare;

@@ -2,6 +2,7 @@ import { type CelInput, celEnv, celMap, isCelError, parse, plan } from "@bufbuil
 import { isOpenRecord } from "../../template/open-record.ts";
 import { ConditionMeter } from "./condition-meter.ts";
 import { meteredEnvironment, meterLoops, type Parsed, partsOf } from "./metered-environment.ts";
+import { fieldReads } from "./field-reads.ts";
 
 /** The nesting depth of brackets in `when`. Real conditions need 5, and CEL's parser is recursive. */
 const conditionDepthMax = 50;
@@ -14,6 +15,8 @@ export type Answer = { readonly kind: "yes" | "no" } | { readonly kind: "error";
 /** An expression that is true or false (`when` of a destination), compiled. */
 export interface Condition {
   readonly source: string;
+  /** The full names of the fields that it reads, such as `apps.stages`. */
+  readonly fields: readonly string[];
   /** Runs the condition on an event (core/event-schema/event-data.ts) or other data, in at most `conditionStepsMax` steps. */
   ask(event: object): Answer;
 }
@@ -45,11 +48,13 @@ export function parseCondition(source: string): Parsed {
 
 /** Compiles an expression in which `checkCondition` finds nothing wrong. */
 export function compileCondition(source: string): CompiledExpression {
-  return { source, ...compileTree(parseCondition(source).expr) };
+  const tree = parseCondition(source).expr;
+  const fields = fieldReads(tree).map((it) => it.name);
+  return { source, fields, ...compileTree(tree) };
 }
 
 /** Compiles a parsed expression, or a part of one. It rewrites that tree. */
-export function compileTree(tree: Parsed["expr"]): Omit<CompiledExpression, "source"> {
+export function compileTree(tree: Parsed["expr"]): Omit<CompiledExpression, "source" | "fields"> {
   const meter = new ConditionMeter();
   meterLoops(tree);
   requireTestedNames(tree);
@@ -100,6 +105,7 @@ export function allOf(conditions: readonly Condition[]): Condition | null {
   if (conditions.length < 2) return conditions[0] ?? null;
   return {
     source: conditions.map((it) => `(${it.source})`).join(" && "),
+    fields: conditions.flatMap((it) => it.fields),
     ask(event) {
       const answers = conditions.map((it) => it.ask(event));
       return answers.find((it) => it.kind === "no") ?? answers.find((it) => it.kind === "error") ?? { kind: "yes" };

@@ -3,6 +3,7 @@ import { limits } from "../../limits.ts";
 import { type Broken, allBroken } from "./clause.ts";
 import { isPollTooLate } from "./is-confirmed.ts";
 import type { RolloutMemory } from "../tracking/memory.ts";
+import type { BundleRecord } from "../../fleet/record.ts";
 
 /** How long to wait for Fleet to follow, after the git host showed that the branch has moved on from the deployed commit. */
 const branchHeadMovedMs = 60_000;
@@ -20,8 +21,13 @@ export function whyNotApplied(memory: RolloutMemory, view: GitRepoView, now: num
   });
 }
 
-function haveBundlesSync({ gitRepo, bundles }: GitRepoView): boolean {
-  return bundles.size > 0 && [...bundles.values()].every((it) => (it.forceSyncGeneration ?? 0) === gitRepo.forceSyncGeneration);
+function haveBundlesSync(view: GitRepoView): boolean {
+  return view.bundles.size > 0 && bundlesBeforeSync(view).length === 0;
+}
+
+/** The Bundles that no Job has written since the GitRepo's last forced sync. */
+export function bundlesBeforeSync({ gitRepo, bundles }: GitRepoView): readonly BundleRecord[] {
+  return [...bundles.values()].filter((it) => (it.forceSyncGeneration ?? 0) !== gitRepo.forceSyncGeneration);
 }
 
 /** The clauses that keep an applied commit from being confirmed; empty if it is confirmed. */
