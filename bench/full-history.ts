@@ -1,4 +1,9 @@
-import { sampleHistory, sampleHistoryObject, samplePastRollout, samplePullRequest } from "../test/samples/rollout-history.ts";
+import {
+  sampleHistory,
+  sampleHistoryObject,
+  samplePastRollout,
+  samplePullRequest,
+} from "../test/support/samples/rollout-history.ts";
 import { shaOf, workspace } from "./rollout-objects.ts";
 
 const words = "add fix show raise cart price tax image limit cache login search banner retry timeout order mail stock".split(" ");

@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { startKubernetesApi } from "../simulator/faces/kubernetes-api.ts";
 import { KubernetesObjects } from "../simulator/world/kubernetes-objects.ts";
 import { startChromium } from "../test/page/chromium.ts";
-import { startSampleBoard, writeFleetCounts, writeHistories } from "../test/samples/board.ts";
-import { commonLayout } from "../test/samples/common-layout.ts";
+import { startSampleBoard, writeFleetCounts, writeHistories } from "../test/support/samples/board.ts";
+import { commonLayout } from "../test/support/samples/common-layout.ts";
 
 const objects = new KubernetesObjects({ nowMs: 0 });
 const kubernetes = await startKubernetesApi(objects);

@@ -1,4 +1,4 @@
-import { DeadReceiver } from "../../test/samples/dead-receiver.ts";
+import { DeadReceiver } from "../../test/support/samples/dead-receiver.ts";
 import { atMost, type Figure, percentile } from "../figure.ts";
 
 /** A round of 250 commits then lasts ten virtual seconds, so it includes one periodic report on Notifications. */

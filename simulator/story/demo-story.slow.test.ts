@@ -12,7 +12,7 @@ import { Narrator } from "./narrator.ts";
 import { playStory } from "./play-story.ts";
 import { Promises } from "./promises.ts";
 import { patienceMs } from "../../test/patience.ts";
-import { readmeInstall } from "../../test/samples/readme-install.ts";
+import { readmeInstall } from "../../test/support/samples/readme-install.ts";
 
 let world: DemoWorld;
 beforeEach(async () => {

@@ -21,7 +21,7 @@ export function downstreamAnswer(
     : ofKind.find((it) => it.metadata.name === name);
 }
 
-/** A Deployment, a ReplicaSet and a Pod for each workload that a GitRepo has on a cluster. Their forms are from test/workloads/recorded.jsonl. */
+/** A Deployment, a ReplicaSet and a Pod for each workload that a GitRepo has on a cluster. Their forms are from test/support/workloads/recorded.jsonl. */
 export function downstreamObjects(fleet: Fleet, cluster: string, gitRepo: string): readonly DownstreamObject[] {
   return [...fleet.runs(cluster, gitRepo).values()].flatMap(({ manifest, isHealthy }) =>
     manifestWorkloads(manifest).flatMap(({ name, image }) => {

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { addUsualFleet, useDoctorStage } from "../../test/samples/doctor-stage.ts";
+import { addUsualFleet, useDoctorStage } from "../../test/support/samples/doctor-stage.ts";
 import { fleetMinors } from "./doctor/versions.ts";
 
 const start = useDoctorStage();

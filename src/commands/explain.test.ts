@@ -11,7 +11,7 @@ import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { ApiClient } from "../../test/contract/api-client.ts";
 import { runCommand } from "../../test/docs/run-command.ts";
 import { explain } from "./explain.ts";
-import { writeCheckins } from "../../test/samples/board.ts";
+import { writeCheckins } from "../../test/support/samples/board.ts";
 
 let folder: string;
 let objects: KubernetesObjects;

@@ -1,12 +1,12 @@
 import { expect, test, vi } from "vitest";
-import { historyTerminal } from "../../test/samples/history-terminal.ts";
+import { historyTerminal } from "../../test/support/samples/history-terminal.ts";
 import {
   sampleCommit,
   sampleHistory,
   samplePastRollout as rollout,
   samplePullRequest,
-} from "../../test/samples/rollout-history.ts";
-import { stagedHistories } from "../../test/samples/staged-histories.ts";
+} from "../../test/support/samples/rollout-history.ts";
+import { stagedHistories } from "../../test/support/samples/staged-histories.ts";
 import { history } from "./history.ts";
 import { status } from "./status.ts";
 

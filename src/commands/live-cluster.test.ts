@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { expect, test } from "vitest";
-import { credentialsOf } from "../../test/kubernetes/credentials-of.ts";
+import { credentialsOf } from "../../test/support/kubernetes/credentials-of.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { KubernetesClient } from "../kubernetes/client.ts";
 import { LiveCluster } from "./live-cluster.ts";

@@ -11,7 +11,7 @@ import { parse, stringify } from "yaml";
 import { type KubernetesApi, startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
-import { until } from "../../test/kubernetes/simulated-cluster.ts";
+import { until } from "../../test/support/kubernetes/simulated-cluster.ts";
 import { record } from "./record.ts";
 import { readRecording } from "./replay/recording.ts";
 

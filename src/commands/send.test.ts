@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import type { ReceiverWorld } from "../../simulator/world/receiver.ts";
 import { runCommand } from "../../test/docs/run-command.ts";
-import { type SendStage, startSendStage } from "../../test/samples/send-stage.ts";
+import { type SendStage, startSendStage } from "../../test/support/samples/send-stage.ts";
 import { send } from "./send.ts";
 
 const notificationTo = (url: string) => `apiVersion: signalman.dev/v1alpha1

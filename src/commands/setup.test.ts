@@ -7,8 +7,8 @@ import { type GitHubUnderTest, gitHubUnderTest } from "../../simulator/faces/git
 import { type KubernetesApi, startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
-import { followManifest, pageAt, startForm, statusUnder, wayBack } from "../../test/samples/browser.ts";
-import { Terminal } from "../../test/samples/setup-terminal.ts";
+import { followManifest, pageAt, startForm, statusUnder, wayBack } from "../../test/support/samples/browser.ts";
+import { Terminal } from "../../test/support/samples/setup-terminal.ts";
 import { setup } from "./setup.ts";
 
 let github: GitHubUnderTest;

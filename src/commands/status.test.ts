@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
-import { askHistory } from "../../test/samples/ask-history.ts";
-import { historyTerminal } from "../../test/samples/history-terminal.ts";
+import { askHistory } from "../../test/support/samples/ask-history.ts";
+import { historyTerminal } from "../../test/support/samples/history-terminal.ts";
 import {
   sampleCommit,
   sampleHistory,
   samplePastRollout as rollout,
   samplePullRequest,
-} from "../../test/samples/rollout-history.ts";
-import { stagedHistories, stagedNowMs } from "../../test/samples/staged-histories.ts";
+} from "../../test/support/samples/rollout-history.ts";
+import { stagedHistories, stagedNowMs } from "../../test/support/samples/staged-histories.ts";
 import { status } from "./status.ts";
 
 const ofTeam = sampleHistory({

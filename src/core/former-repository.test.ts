@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { cluster, notification, shaOf } from "../../bench/rollout-objects.ts";
-import { CorePlayer } from "../../test/samples/core-player.ts";
-import { modifiedRollout, put } from "../../test/samples/rollout-inputs.ts";
+import { CorePlayer } from "../../test/support/samples/core-player.ts";
+import { modifiedRollout, put } from "../../test/support/samples/rollout-inputs.ts";
 import type { Outcome } from "./delivery/stream/outcome.ts";
 import type { CoreInput } from "./step.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { shaOf } from "../../bench/rollout-objects.ts";
-import { modifiedRollout, noOthers } from "../../test/samples/rollout-inputs.ts";
+import { modifiedRollout, noOthers } from "../../test/support/samples/rollout-inputs.ts";
 import { newCoreState } from "./state/core-state.ts";
 import { anyRepository } from "./notification/resolving/repository-policy.ts";
 import { type CoreInput, step } from "./step.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { cluster, shaOf } from "../../bench/rollout-objects.ts";
-import { CorePlayer } from "../../test/samples/core-player.ts";
-import { modifiedRollout, put } from "../../test/samples/rollout-inputs.ts";
+import { CorePlayer } from "../../test/support/samples/core-player.ts";
+import { modifiedRollout, put } from "../../test/support/samples/rollout-inputs.ts";
 import { statusContext } from "./destination/status-context.ts";
 import { forShard } from "./fleet/for-shard.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";

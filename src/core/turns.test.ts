@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { bundleDeployment, cluster, notification, type Rollout, shaOf } from "../../bench/rollout-objects.ts";
-import { CorePlayer } from "../../test/samples/core-player.ts";
-import { modifiedRollout, put } from "../../test/samples/rollout-inputs.ts";
+import { CorePlayer } from "../../test/support/samples/core-player.ts";
+import { modifiedRollout, put } from "../../test/support/samples/rollout-inputs.ts";
 import type { Outcome } from "./delivery/stream/outcome.ts";
 import { decidedObjectsMax, objectsInDecision } from "./reconcile/decide-touched.ts";
 import { type CoreInput, dueMs } from "./step.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { notification, workspace } from "../../bench/rollout-objects.ts";
-import { CorePlayer } from "../../test/samples/core-player.ts";
-import { put } from "../../test/samples/rollout-inputs.ts";
+import { CorePlayer } from "../../test/support/samples/core-player.ts";
+import { put } from "../../test/support/samples/rollout-inputs.ts";
 import type { CoreInput } from "./step.ts";
 
 const hook = { name: "hook", events: ["GitRepoAdded", "GitRepoRemoved"], webhook: { url: "https://hooks.example.com" } };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { DeadReceiver } from "../../test/samples/dead-receiver.ts";
+import { DeadReceiver } from "../../test/support/samples/dead-receiver.ts";
 
 /** Returns a set that gets each of the objects when one of its fields is read. */
 function visitsTo(objects: Iterable<object>): ReadonlySet<object> {

@@ -5,7 +5,7 @@ import {
   destinationUnderTest,
   neverAborted,
 } from "../../test/github/destination-under-test.ts";
-import { sampleRow } from "../../test/samples/comment-row.ts";
+import { sampleRow } from "../../test/support/samples/comment-row.ts";
 import type { PullRequest } from "../core/git/relation.ts";
 import type { CommentRow } from "../core/message/comment/comment-row.ts";
 import { sampleMessage } from "../core/message/sample-message.ts";

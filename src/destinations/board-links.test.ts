@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { attemptOf, destinationUnderTest, neverAborted } from "../../test/github/destination-under-test.ts";
 import { gitRepo, notification } from "../../test/notifications/make-notification.ts";
-import { sampleCommitStatus } from "../../test/samples/commit-status.ts";
+import { sampleCommitStatus } from "../../test/support/samples/commit-status.ts";
 import { readAddress } from "../commands/board/address.ts";
 import { commentRows } from "../core/reports/comments/comment-rows.ts";
 import { changeStream } from "../core/delivery/stream/change.ts";

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { sampleCommitStatus } from "../../test/samples/commit-status.ts";
+import { sampleCommitStatus } from "../../test/support/samples/commit-status.ts";
 import {
   attemptOf,
   destinationUnderTest,

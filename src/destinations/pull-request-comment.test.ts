@@ -8,7 +8,7 @@ import {
   testInstance,
   type DestinationUnderTest,
 } from "../../test/github/destination-under-test.ts";
-import { sampleRule } from "../../test/samples/rollout.ts";
+import { sampleRule } from "../../test/support/samples/rollout.ts";
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { PullRequest } from "../core/git/relation.ts";
 import { limits } from "../core/limits.ts";

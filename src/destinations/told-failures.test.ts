@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleRow } from "../../test/samples/comment-row.ts";
+import { sampleRow } from "../../test/support/samples/comment-row.ts";
 import type { CommentRow } from "../core/message/comment/comment-row.ts";
 import { isNews, toldAfter, toldIn, withTold } from "./told-failures.ts";
 

@@ -1,6 +1,6 @@
 import { setImmediate as turn } from "node:timers/promises";
 import { describe, expect, test } from "vitest";
-import { sampleRule } from "../../test/samples/rollout.ts";
+import { sampleRule } from "../../test/support/samples/rollout.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
 import { sampleMessage } from "../core/message/sample-message.ts";

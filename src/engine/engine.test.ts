@@ -8,7 +8,7 @@ import { dueMs } from "../core/step.ts";
 import { project } from "../core/fleet/project.ts";
 import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
 import type { DestinationIo } from "../destinations/destination.ts";
-import { sampleRule } from "../../test/samples/rollout.ts";
+import { sampleRule } from "../../test/support/samples/rollout.ts";
 import { Actor, type ActorPorts } from "./actor.ts";
 import { Engine } from "./engine.ts";
 import type { SaveAnswer } from "../ports/ports.ts";

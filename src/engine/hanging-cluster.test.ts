@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { everyCluster } from "../../test/workloads/downstream.ts";
+import { everyCluster } from "../../test/support/workloads/downstream.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { anyRepository } from "../core/notification/resolving/repository-policy.ts";
 import { newCoreState } from "../core/state/core-state.ts";

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../simulator/faces/github-api-under-test.ts";
 import { acmeShop as repository, neverAborted } from "../../test/github/destination-under-test.ts";
 import { onlyGitHub } from "../../test/github/host-of.ts";
-import { landingsIn, pathsOf } from "../../test/samples/landings-text.ts";
+import { landingsIn, pathsOf } from "../../test/support/samples/landings-text.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { GitReader } from "./git-reader.ts";
 import { forgetful } from "./shared/commit-by-commit.ts";

@@ -5,7 +5,7 @@ import { networkInterfaces } from "node:os";
 import type { IncomingMessage } from "node:http";
 import { pino } from "pino";
 import { afterEach, describe, expect, test } from "vitest";
-import { sampleSettings } from "../../test/samples/settings.ts";
+import { sampleSettings } from "../../test/support/samples/settings.ts";
 import { Health } from "../telemetry/health.ts";
 import type { Metrics } from "../telemetry/metrics.ts";
 import { type RunningServer, type ServerOptions, startServer, hookBytesMax } from "./server.ts";

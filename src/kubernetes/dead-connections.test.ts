@@ -3,8 +3,8 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { createAuthority } from "../../simulator/world/certificates.ts";
-import { credentialsOf } from "../../test/kubernetes/credentials-of.ts";
-import { until } from "../../test/kubernetes/simulated-cluster.ts";
+import { credentialsOf } from "../../test/support/kubernetes/credentials-of.ts";
+import { until } from "../../test/support/kubernetes/simulated-cluster.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { KubernetesClient } from "./client.ts";
 import type { KubernetesError } from "./kubernetes-error.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
-import { startMs, useSimulatedCluster } from "../../test/kubernetes/simulated-cluster.ts";
+import { startMs, useSimulatedCluster } from "../../test/support/kubernetes/simulated-cluster.ts";
 import { type KubernetesEventInput, KubernetesEvents } from "./kubernetes-events.ts";
 
 const cluster = useSimulatedCluster();

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
-import { startMs, until, useSimulatedCluster, write } from "../../test/kubernetes/simulated-cluster.ts";
+import { startMs, until, useSimulatedCluster, write } from "../../test/support/kubernetes/simulated-cluster.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { Lease } from "./lease.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
-import { startMs, useSimulatedCluster, write } from "../../test/kubernetes/simulated-cluster.ts";
+import { startMs, useSimulatedCluster, write } from "../../test/support/kubernetes/simulated-cluster.ts";
 import type { NotificationReport } from "../core/state/core-effect.ts";
 import { NotificationStatusWriter } from "./notification-status.ts";
 

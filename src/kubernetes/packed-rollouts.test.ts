@@ -1,6 +1,6 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { sampleCommit, samplePastRollout, samplePullRequest } from "../../test/samples/rollout-history.ts";
+import { sampleCommit, samplePastRollout, samplePullRequest } from "../../test/support/samples/rollout-history.ts";
 import type { PastRollout } from "../core/history/rollout-history.ts";
 import { packRollouts, unpackRollouts } from "./packed-rollouts.ts";
 

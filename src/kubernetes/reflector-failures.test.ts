@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { bundlesPath, reflecting } from "../../test/kubernetes/reflecting.ts";
-import { until, useSimulatedCluster, writeBundle } from "../../test/kubernetes/simulated-cluster.ts";
+import { bundlesPath, reflecting } from "../../test/support/kubernetes/reflecting.ts";
+import { until, useSimulatedCluster, writeBundle } from "../../test/support/kubernetes/simulated-cluster.ts";
 
 const cluster = useSimulatedCluster();
 const requestsOf = (verb: string) => cluster().api.requests.filter((request) => request.verb === verb);

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from "vitest";
-import { credentialsOf } from "../../test/kubernetes/credentials-of.ts";
-import { bundlesPath, reflecting } from "../../test/kubernetes/reflecting.ts";
-import { listOf, type ScriptedAnswer, startScriptedServer, watchOf } from "../../test/kubernetes/scripted-server.ts";
-import { startMs, until } from "../../test/kubernetes/simulated-cluster.ts";
+import { credentialsOf } from "../../test/support/kubernetes/credentials-of.ts";
+import { bundlesPath, reflecting } from "../../test/support/kubernetes/reflecting.ts";
+import { listOf, type ScriptedAnswer, startScriptedServer, watchOf } from "../../test/support/kubernetes/scripted-server.ts";
+import { startMs, until } from "../../test/support/kubernetes/simulated-cluster.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { KubernetesClient } from "./client.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
-import { bundlesPath, reflecting } from "../../test/kubernetes/reflecting.ts";
-import { startMs, until, useSimulatedCluster, writeBundle } from "../../test/kubernetes/simulated-cluster.ts";
+import { bundlesPath, reflecting } from "../../test/support/kubernetes/reflecting.ts";
+import { startMs, until, useSimulatedCluster, writeBundle } from "../../test/support/kubernetes/simulated-cluster.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { Reflector } from "./reflector.ts";
 

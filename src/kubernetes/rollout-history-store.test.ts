@@ -1,8 +1,8 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
-import { startMs, useSimulatedCluster, write } from "../../test/kubernetes/simulated-cluster.ts";
-import { sampleHistory, sampleHistoryObject } from "../../test/samples/rollout-history.ts";
+import { startMs, useSimulatedCluster, write } from "../../test/support/kubernetes/simulated-cluster.ts";
+import { sampleHistory, sampleHistoryObject } from "../../test/support/samples/rollout-history.ts";
 import { endedHistoryKeptMs } from "../core/history/bounded.ts";
 import type { KeptHistory } from "../core/history/kept-history.ts";
 import type { RolloutHistory } from "../core/history/rollout-history.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
-import { startMs, useSimulatedCluster, write } from "../../test/kubernetes/simulated-cluster.ts";
+import { startMs, useSimulatedCluster, write } from "../../test/support/kubernetes/simulated-cluster.ts";
 import { isKubeconfigAmong } from "../core/fleet/is-kubeconfig.ts";
 import { readableClusters } from "./readable-clusters.ts";
 import { SecretReader } from "./secret-reader.ts";

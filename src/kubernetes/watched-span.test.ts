@@ -1,7 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { reflecting } from "../../test/kubernetes/reflecting.ts";
-import { startMs, until, useSimulatedCluster, writeBundle } from "../../test/kubernetes/simulated-cluster.ts";
+import { reflecting } from "../../test/support/kubernetes/reflecting.ts";
+import { startMs, until, useSimulatedCluster, writeBundle } from "../../test/support/kubernetes/simulated-cluster.ts";
 import type { Reflector } from "./reflector.ts";
 import { followSpan } from "./watched-span.ts";
 

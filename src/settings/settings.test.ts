@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { samplePrivateKey } from "../../test/samples/private-key.ts";
+import { samplePrivateKey } from "../../test/support/samples/private-key.ts";
 import { helpOf, overview } from "./settings-help.ts";
 import { readSettings, type Settings } from "./settings.ts";
 import { refusals } from "./settings-refusals.ts";

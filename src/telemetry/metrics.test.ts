@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
-import { until, useSimulatedCluster, write } from "../../test/kubernetes/simulated-cluster.ts";
+import { until, useSimulatedCluster, write } from "../../test/support/kubernetes/simulated-cluster.ts";
 import { watchFleet } from "../kubernetes/watch-fleet.ts";
 import { metricDefinitions } from "./metric-definitions.ts";
 import { createMetrics } from "./metrics.ts";

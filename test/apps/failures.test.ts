@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { bundles, withoutBundle } from "../bundles/estate.ts";
-import { columnsOf } from "../samples/ask-history.ts";
+import { columnsOf } from "../support/samples/ask-history.ts";
 import { apps, failsMs, shipped, startOnCall } from "./on-call.ts";
 
 const files = apps("cart", "pay", "wiki");

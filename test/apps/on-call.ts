@@ -2,7 +2,7 @@ import type { HttpRequest, HttpResponse } from "../../src/http/request.ts";
 import { failingAppsIn } from "../../src/core/reconcile/failing-apps.ts";
 import { SlackWorld } from "../../simulator/world/slack.ts";
 import { bundles, type EstateOptions, startEstate } from "../bundles/estate.ts";
-import { copiedSpec, type RecipeSpec, recipeSpec } from "../samples/recipe.ts";
+import { copiedSpec, type RecipeSpec, recipeSpec } from "../support/samples/recipe.ts";
 
 /** Longer than a check-in, the deadline for Pods and the wait for other apps together. */
 export const failsMs = 1_800_000;

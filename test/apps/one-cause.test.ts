@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { shardLabel } from "../../simulator/world/shard-label.ts";
-import { jobErrors } from "../samples/job-errors.ts";
+import { jobErrors } from "../support/samples/job-errors.ts";
 import { deploysMs } from "../stages/world.ts";
 import { failsMs, plain, shipped } from "./on-call.ts";
 import { divisions, four, raised, startFiveApps } from "./one-cause-world.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { recordedTimings } from "../../simulator/world/fleet-timings.ts";
 import { bundles } from "../bundles/estate.ts";
-import { everyCluster } from "../workloads/downstream.ts";
+import { everyCluster } from "../support/workloads/downstream.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
 import { type OnCall, apps, failsMs } from "./on-call.ts";
 

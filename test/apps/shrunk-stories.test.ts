@@ -3,7 +3,7 @@ import { bundles } from "../bundles/estate.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
 import { withOutages } from "./faults.ts";
 import { apps, failsMs } from "./on-call.ts";
-import { columnsOf } from "../samples/ask-history.ts";
+import { columnsOf } from "../support/samples/ask-history.ts";
 
 // Each of these is what a random story has come down to.
 

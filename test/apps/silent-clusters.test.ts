@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { bundles } from "../bundles/estate.ts";
-import { readmeInstall } from "../samples/readme-install.ts";
+import { readmeInstall } from "../support/samples/readme-install.ts";
 import { plain, shipped } from "./on-call.ts";
 import { production, startTroubledFleet, type TroubledFleet } from "./troubled-fleet.ts";
 

@@ -3,7 +3,7 @@ import { failedApps } from "../../src/core/app/health.ts";
 import { timingDefaults } from "../../src/core/notification/resolving/defaults.ts";
 import { judge } from "../../src/core/verdict/judge.ts";
 import { bundles } from "../bundles/estate.ts";
-import { columnsOf } from "../samples/ask-history.ts";
+import { columnsOf } from "../support/samples/ask-history.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
 import { apps } from "./on-call.ts";
 

@@ -14,8 +14,8 @@ import {
 } from "../upgrade/open-alerts-world.ts";
 import { endOutages, playOutages, running, series, statusRows, takeNews } from "../upgrade/guessed-stages.ts";
 import { shipped } from "./on-call.ts";
-import { askHistory, columnsOf } from "../samples/ask-history.ts";
-import { sweptHistories } from "../samples/swept-histories.ts";
+import { askHistory, columnsOf } from "../support/samples/ask-history.ts";
+import { sweptHistories } from "../support/samples/swept-histories.ts";
 
 // An upgrade while alerts are open. test/upgrade/write-open-alerts.ts wrote each file with the version that it is named after.
 

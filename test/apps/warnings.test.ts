@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { downstreamObjects } from "../../simulator/world/downstream-objects.ts";
 import { app, plain } from "../bundles/pod-estate.ts";
-import { everyCluster } from "../workloads/downstream.ts";
+import { everyCluster } from "../support/workloads/downstream.ts";
 import { copied, failsMs, type OnCall, shipped, startOnCall } from "./on-call.ts";
 import { root } from "../docs/markdown.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { columnsOf } from "../samples/ask-history.ts";
+import { columnsOf } from "../support/samples/ask-history.ts";
 import { bundles, type Estate, startEstate } from "./estate.ts";
 
 const image = (reference: string) => bundles({ "apps/web": reference });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { verdictOf } from "../../simulator/world/comment-table.ts";
-import { recordedObjects } from "../workloads/recorded.ts";
+import { recordedObjects } from "../support/workloads/recorded.ts";
 import { app, apply, layouts, one, plain, several, start, typo } from "./pod-estate.ts";
 
 const corrected = app("web", "shop:2.4.1");

@@ -12,7 +12,7 @@ import type { WorkloadAccess } from "../../src/core/workloads/access.ts";
 import { gitHubTeamHost, gitHubToken } from "../pull-requests/github-team-host.ts";
 import { rememberRanges } from "../pull-requests/play-virtually.ts";
 import { VirtualStage } from "../pull-requests/virtual-stage.ts";
-import { type Asked, askHistory } from "../samples/ask-history.ts";
+import { type Asked, askHistory } from "../support/samples/ask-history.ts";
 import { startNeighbour } from "./neighbour.ts";
 
 export interface EstateGitRepo {

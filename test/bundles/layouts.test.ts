@@ -3,7 +3,7 @@ import { viewAt } from "../../src/commands/board/view-at.ts";
 import type { Answer } from "../../src/commands/terminal/view.ts";
 import { appsOf } from "../../src/core/history/questions/apps.ts";
 import { nothingPresent } from "../../src/core/history/questions/present.ts";
-import { columnsOf } from "../samples/ask-history.ts";
+import { columnsOf } from "../support/samples/ask-history.ts";
 import { bundles, startEstate, withoutBundle } from "./estate.ts";
 
 const table = (answer: Answer) => columnsOf(answer, "APP", "STAGE", "VERSION", "STATE", "TITLE");

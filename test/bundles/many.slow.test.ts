@@ -1,9 +1,9 @@
 import { hash } from "node:crypto";
 import { expect, test } from "vitest";
-import { columnsOf } from "../samples/ask-history.ts";
+import { columnsOf } from "../support/samples/ask-history.ts";
 import { bundles, startEstate } from "./estate.ts";
 import { app, one, typo } from "./pod-estate.ts";
-import { everyCluster } from "../workloads/downstream.ts";
+import { everyCluster } from "../support/workloads/downstream.ts";
 import { isNight } from "../night.ts";
 
 test("1,500 bundles are stored whole, and a change of the last one is told after a restart", async () => {

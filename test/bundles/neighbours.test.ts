@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { columnsOf } from "../samples/ask-history.ts";
+import { columnsOf } from "../support/samples/ask-history.ts";
 import { bundles, type Estate, startEstate } from "./estate.ts";
 
 const files = bundles({ "apps/cart": "acme/cart:1", "apps/pay": "acme/pay:1", "apps/disks": "acme/disks:1" });

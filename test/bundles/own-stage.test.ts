@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { columnsOf } from "../samples/ask-history.ts";
+import { columnsOf } from "../support/samples/ask-history.ts";
 import { bundles, startEstate } from "./estate.ts";
 
 const values = (stage: string, tag: string) => ({ [`apps/cart/${stage}.yaml`]: `tag: ${tag}\n` });

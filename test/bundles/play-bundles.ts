@@ -1,12 +1,12 @@
 import { type WrittenStatus, judgeStatuses } from "./judge-statuses.ts";
 import { app as filesOfApp } from "./pod-estate.ts";
-import { everyCluster } from "../workloads/downstream.ts";
+import { everyCluster } from "../support/workloads/downstream.ts";
 import { disagreements } from "../apps/agreement.ts";
 import { gather } from "../apps/gather.ts";
 import { stringify } from "yaml";
 import { Dice } from "../../simulator/simulation/dice.ts";
 import { drawFleet, type DrawnFleet, estateOf, fleetText } from "../random-stories/fleet.ts";
-import { askHistory, columnsOf } from "../samples/ask-history.ts";
+import { askHistory, columnsOf } from "../support/samples/ask-history.ts";
 import { type Estate, type Part, startEstate } from "./estate.ts";
 import { judgeBundles, type Merge, type Run, type Values, valuesOf } from "./judge.ts";
 import { statesOf, verdictOf } from "../../simulator/world/comment-table.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { WorkloadAccess } from "../../src/core/workloads/access.ts";
-import { type Downstream, everyCluster } from "../workloads/downstream.ts";
-import { recordedObjects } from "../workloads/recorded.ts";
+import { type Downstream, everyCluster } from "../support/workloads/downstream.ts";
+import { recordedObjects } from "../support/workloads/recorded.ts";
 import { app, apply, cause, failsMs, layouts, one, plain, seen, several, start, typo } from "./pod-estate.ts";
 
 test.each(layouts)("%s: a wrong tag is named everywhere within 30 s, and again with the failure", async (_, files) => {

@@ -1,6 +1,6 @@
 import { workload } from "../../simulator/world/fleet-tree-of-files.ts";
 import type { Brief } from "../../src/core/event-schema/brief-data.ts";
-import { everyCluster } from "../workloads/downstream.ts";
+import { everyCluster } from "../support/workloads/downstream.ts";
 import { type Estate, type EstateOptions, startEstate } from "./estate.ts";
 
 export const app = (name: string, image: string, ...sidecars: readonly string[]) => ({

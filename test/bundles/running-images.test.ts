@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { workload } from "../../simulator/world/fleet-tree-of-files.ts";
-import { columnsOf } from "../samples/ask-history.ts";
-import { everyCluster } from "../workloads/downstream.ts";
+import { columnsOf } from "../support/samples/ask-history.ts";
+import { everyCluster } from "../support/workloads/downstream.ts";
 import { bundles, startEstate } from "./estate.ts";
 
 const tag = (stage: string, version: string) => ({ [`apps/shop/${stage}.yaml`]: `image:\n  tag: ${version}\n` });

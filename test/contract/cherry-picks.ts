@@ -3,7 +3,7 @@ import type { Files } from "../../simulator/world/git-repository.ts";
 import type { MergeMethod } from "../../simulator/world/github-pull-request.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import { GitReader } from "../../src/hosts/git-reader.ts";
-import { landingsIn, leftAfter } from "../samples/landings-text.ts";
+import { landingsIn, leftAfter } from "../support/samples/landings-text.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
 const { signal } = new AbortController();

@@ -5,7 +5,7 @@ import { systemClock } from "../../src/clock/system-clock.ts";
 import { GitReader } from "../../src/hosts/git-reader.ts";
 import { diffFilesMax } from "../../src/hosts/shared/file-diffs.ts";
 import type { GitHost, HostGit } from "../../src/ports/git-host.ts";
-import { landingsIn, pathsOf } from "../samples/landings-text.ts";
+import { landingsIn, pathsOf } from "../support/samples/landings-text.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
 const { signal } = new AbortController();

@@ -6,7 +6,7 @@ import { wait } from "../../src/commands/wait.ts";
 import { pullRequestsIn } from "../../src/core/git/landing.ts";
 import { GitReader } from "../../src/hosts/git-reader.ts";
 import type { GitHost, HostedRepository, HostStatus } from "../../src/ports/git-host.ts";
-import { landingsIn } from "../samples/landings-text.ts";
+import { landingsIn } from "../support/samples/landings-text.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
 const { signal } = new AbortController();

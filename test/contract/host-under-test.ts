@@ -15,7 +15,7 @@ import { AccountClients } from "../../src/hosts/github/account-clients.ts";
 import { startGitHub } from "../../src/hosts/github/start-github.ts";
 import { createHttpClient } from "../../src/http/client.ts";
 import { createMetrics } from "../../src/telemetry/metrics.ts";
-import { sampleSettings } from "../samples/settings.ts";
+import { sampleSettings } from "../support/samples/settings.ts";
 
 /** A server with one repository, which has one commit on main, and what a developer can do there. */
 export interface HostUnderTest {

@@ -5,7 +5,7 @@ import { systemClock } from "../../src/clock/system-clock.ts";
 import { KubernetesClient } from "../../src/kubernetes/client.ts";
 import { KubernetesDeliveryStore } from "../../src/kubernetes/delivery-store.ts";
 import { Installation } from "../../src/kubernetes/installation.ts";
-import { credentialsOf } from "../kubernetes/credentials-of.ts";
+import { credentialsOf } from "../support/kubernetes/credentials-of.ts";
 import type { ContractTargetSource } from "./contract-target.ts";
 import { useContractWorld } from "./contract-world.ts";
 

@@ -3,7 +3,7 @@ import { steadyClock } from "../../src/clock/steady-clock.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import { KubernetesClient } from "../../src/kubernetes/client.ts";
 import { Lease } from "../../src/kubernetes/lease.ts";
-import { credentialsOf } from "../kubernetes/credentials-of.ts";
+import { credentialsOf } from "../support/kubernetes/credentials-of.ts";
 import type { ContractTargetSource } from "./contract-target.ts";
 import { groups, useContractWorld } from "./contract-world.ts";
 

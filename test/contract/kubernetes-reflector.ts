@@ -3,7 +3,7 @@ import { systemClock } from "../../src/clock/system-clock.ts";
 import { KubernetesClient, type ListOptions, type ListPage, type Query, type WatchOptions } from "../../src/kubernetes/client.ts";
 import type { KubernetesObject } from "../../src/kubernetes/kubernetes-object.ts";
 import { Reflector, type ReflectorOptions } from "../../src/kubernetes/reflector.ts";
-import { credentialsOf } from "../kubernetes/credentials-of.ts";
+import { credentialsOf } from "../support/kubernetes/credentials-of.ts";
 import type { ContractTargetSource } from "./contract-target.ts";
 import { bundle, bundlesIn, useContractWorld } from "./contract-world.ts";
 

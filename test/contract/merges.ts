@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import type { Files } from "../../simulator/world/git-repository.ts";
 import { systemClock } from "../../src/clock/system-clock.ts";
 import { GitReader } from "../../src/hosts/git-reader.ts";
-import { landingsIn, leftAfter, outlineOf, pathsOf } from "../samples/landings-text.ts";
+import { landingsIn, leftAfter, outlineOf, pathsOf } from "../support/samples/landings-text.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
 const { signal } = new AbortController();

@@ -6,7 +6,7 @@ import { createNotes } from "../../src/engine/notes.ts";
 import type { ReadFailure } from "../../src/kubernetes/workloads/read-failure.ts";
 import { createLog } from "../../src/telemetry/log.ts";
 import { createMetrics } from "../../src/telemetry/metrics.ts";
-import { sampleRule } from "../samples/rollout.ts";
+import { sampleRule } from "../support/samples/rollout.ts";
 import { alertRules } from "./alert-rules.ts";
 import { unknownIn } from "./asked-series.ts";
 import { foreseenCodes } from "../../src/core/active-rules/preflight/preflight.ts";

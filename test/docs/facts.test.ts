@@ -31,7 +31,7 @@ import { readSettings } from "../../src/settings/settings.ts";
 import type { Setting } from "../../src/settings/setting.ts";
 import { subcommands } from "../../src/settings/subcommands.ts";
 import { settingsTable } from "../../src/settings/settings-table.ts";
-import { samplePrivateKey } from "../samples/private-key.ts";
+import { samplePrivateKey } from "../support/samples/private-key.ts";
 import { readDocuments, root } from "./markdown.ts";
 
 const documents = new Map(readDocuments().map((it) => [it.file, it]));

@@ -13,7 +13,7 @@ import { alertRules } from "../deploy/alert-rules.ts";
 import { runCommand } from "./run-command.ts";
 import { streamMemory } from "./stream-memory.ts";
 import { terminalExamples } from "./terminal-examples.ts";
-import { failedRow, stageRow } from "../samples/comment-states.ts";
+import { failedRow, stageRow } from "../support/samples/comment-states.ts";
 
 /** As it stands in a Notification's messages: Notification/NAMESPACE/NAME/DESTINATION:GITREPO:TARGET. */
 const stream = "Notification/fleet-default/deployments/chat:fleet-default/shop:";

@@ -17,7 +17,7 @@ import { expect, test } from "vitest";
 import { render } from "../../src/commands/render.ts";
 
 import { withPreset } from "../../src/core/notification/schema/with-preset.ts";
-import { recipe } from "../samples/recipe.ts";
+import { recipe } from "../support/samples/recipe.ts";
 import { root } from "./markdown.ts";
 import { runCommand } from "./run-command.ts";
 

@@ -1,14 +1,14 @@
-import { withoutLandings } from "../samples/landings.ts";
+import { withoutLandings } from "../support/samples/landings.ts";
 import { consider } from "../../src/core/reports/commits/consider.ts";
 import type { DeliveryEffect } from "../../src/core/delivery/stream/effect.ts";
 import type { Knowledge } from "../../src/core/state/knowledge.ts";
 import { newDeliveryState } from "../../src/core/delivery/stream/state.ts";
-import { step } from "../samples/step-delivery.ts";
+import { step } from "../support/samples/step-delivery.ts";
 import type { DeliveryInput } from "../../src/core/delivery/step.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 import type { ReceiverPosition } from "../../src/core/delivery/stream/receiver-position.ts";
 import type { RolloutPhase } from "../../src/core/verdict/rollout.ts";
-import { sampleRollout, sampleRule } from "../samples/rollout.ts";
+import { sampleRollout, sampleRule } from "../support/samples/rollout.ts";
 
 /** Each commit is a letter, and descends from the letters before it. */
 const alphabetic: Knowledge = {

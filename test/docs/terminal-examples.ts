@@ -1,7 +1,7 @@
 import type { Answer } from "../../src/commands/terminal/view.ts";
-import { type Asked, askHistory } from "../samples/ask-history.ts";
-import { busyWeeks, sampleFleetCounts } from "../samples/busy-weeks.ts";
-import { stagedHistories, stagedNowMs } from "../samples/staged-histories.ts";
+import { type Asked, askHistory } from "../support/samples/ask-history.ts";
+import { busyWeeks, sampleFleetCounts } from "../support/samples/busy-weeks.ts";
+import { stagedHistories, stagedNowMs } from "../support/samples/staged-histories.ts";
 
 const view = { now: stagedNowMs, offsetAt: () => 0, width: 100, showsNamespaces: false };
 const weeks = busyWeeks(stagedNowMs);

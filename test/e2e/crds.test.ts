@@ -16,7 +16,7 @@ import { badDestinations, badNotifications } from "../notifications/bad-notifica
 import { badFollowUps, badWebhooks } from "../notifications/bad-webhooks.ts";
 import { refusedByCheckAlone } from "../notifications/refused-by-check-alone.ts";
 import { problemsOf } from "../notifications/told-of.ts";
-import { recipeSpec } from "../samples/recipe.ts";
+import { recipeSpec } from "../support/samples/recipe.ts";
 
 const crds = join(import.meta.dirname, "../../deploy/crds");
 const group = "/apis/signalman.dev/v1alpha1";

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { stringify } from "yaml";
 import type { ProductProcess } from "../../simulator/product-process.ts";
 import type { Recording } from "../../src/commands/replay/recording.ts";
-import { followManifest } from "../samples/browser.ts";
+import { followManifest } from "../support/samples/browser.ts";
 import { readTestRecording, Stage } from "./stage.ts";
 import { until } from "./until.ts";
 

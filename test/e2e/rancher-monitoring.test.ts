@@ -5,7 +5,7 @@ import { closed, listen, urlOf } from "../../src/http/listening.ts";
 import { startMailbox } from "../monitoring/mailbox.ts";
 import { startMonitoring } from "../monitoring/monitoring.ts";
 import * as rancher from "../monitoring/rancher.ts";
-import { startSampleBoard } from "../samples/board.ts";
+import { startSampleBoard } from "../support/samples/board.ts";
 import { SimulatedStage } from "./simulated-stage.ts";
 import { until } from "./until.ts";
 import { readFileSync } from "node:fs";

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { render } from "../../src/commands/render.ts";
 import { status } from "../../src/commands/status.ts";
 import { runCommand } from "../docs/run-command.ts";
-import { startSampleBoard } from "../samples/board.ts";
+import { startSampleBoard } from "../support/samples/board.ts";
 import { SimulatedStage } from "./simulated-stage.ts";
 import { until } from "./until.ts";
 

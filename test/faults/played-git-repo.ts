@@ -1,7 +1,7 @@
 import { bundle, bundleDeployment, cluster, gitRepo, job, notification } from "../../bench/rollout-objects.ts";
 import type { JobRecord } from "../../src/core/fleet/record.ts";
 import type { CoreInput } from "../../src/core/step.ts";
-import { put } from "../samples/rollout-inputs.ts";
+import { put } from "../support/samples/rollout-inputs.ts";
 import type { MergedRepository } from "./merged-repository.ts";
 import type { Reporting } from "./reporting.ts";
 

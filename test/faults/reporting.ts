@@ -17,7 +17,7 @@ import { startGitHub } from "../../src/hosts/github/start-github.ts";
 import { GitReader } from "../../src/hosts/git-reader.ts";
 import type { Settings } from "../../src/settings/settings.ts";
 import type { Metrics } from "../../src/telemetry/metrics.ts";
-import { sampleSettings } from "../samples/settings.ts";
+import { sampleSettings } from "../support/samples/settings.ts";
 import type { FaultyNetwork } from "./faulty-network.ts";
 
 // The product loads these on their first use, and the clock would not wait for that.

@@ -6,7 +6,7 @@ import type { Message } from "../../src/core/message/message.ts";
 import type { DestinationConfig } from "../../src/core/notification/rule.ts";
 import type { Attempt, DestinationIo } from "../../src/destinations/destination.ts";
 import { SlotMemories } from "../../src/engine/slot-memories.ts";
-import { sampleRule } from "../samples/rollout.ts";
+import { sampleRule } from "../support/samples/rollout.ts";
 import type { GitHubRepository } from "../../src/hosts/github/github-host.ts";
 import { hostThrough } from "./host-of.ts";
 

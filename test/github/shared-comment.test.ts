@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { commentRows } from "../../src/core/reports/comments/comment-rows.ts";
 import { rowOf } from "../../src/core/reports/comments/rollout-row.ts";
 import { emptyLedger } from "../../src/core/pull-requests/ledger.ts";
-import { sampleEntry } from "../samples/landings.ts";
+import { sampleEntry } from "../support/samples/landings.ts";
 import { type DeliveryState, newDeliveryState, openStream } from "../../src/core/delivery/stream/state.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 import type { PullRequest } from "../../src/core/git/relation.ts";

@@ -7,7 +7,7 @@ import type { GiteaRepository } from "../gitea/gitea-repository.ts";
 import { treeOfFiles } from "../../simulator/world/fleet-tree-of-files.ts";
 import { simulatedGitLab } from "../contract/host-under-test.ts";
 import { patienceMs } from "../patience.ts";
-import { recipe } from "../samples/recipe.ts";
+import { recipe } from "../support/samples/recipe.ts";
 import { GiteaStage } from "../e2e/gitea-stage.ts";
 import { playSickNeighbour } from "./sick-neighbour.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { apps, failsMs } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
-import { jobErrors, ofDownload } from "../samples/job-errors.ts";
+import { jobErrors, ofDownload } from "../support/samples/job-errors.ts";
 import { deploysMs } from "../stages/world.ts";
 import { release, startShop } from "./world.ts";
 import { serverAlert } from "./server-alert.ts";

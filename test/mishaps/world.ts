@@ -1,8 +1,8 @@
 import { bundles, withoutBundle } from "../bundles/estate.ts";
 import { apps } from "../apps/on-call.ts";
 import { deploysMs, startWorld, type WorldOptions } from "../stages/world.ts";
-import { sweptHistories } from "../samples/swept-histories.ts";
-import { askHistory } from "../samples/ask-history.ts";
+import { sweptHistories } from "../support/samples/swept-histories.ts";
+import { askHistory } from "../support/samples/ask-history.ts";
 
 export const release = (app: string, tag = 2) => bundles({ [`apps/${app}`]: `acme/${app}:${tag}` });
 export const removal = (app: string) => withoutBundle(`apps/${app}`);

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { readDocuments } from "../docs/markdown.ts";
-import { followManifest } from "../samples/browser.ts";
+import { followManifest } from "../support/samples/browser.ts";
 import { commandMs, root } from "./cluster.ts";
 
 /** Follows a section of a document, or all of it by its title: runs its commands unchanged and in order, and opens a page that a command prints. */

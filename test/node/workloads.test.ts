@@ -9,7 +9,7 @@ import { type Authority, createAuthority } from "../../simulator/world/certifica
 import type { BundleOutcome } from "../../simulator/world/fleet-content.ts";
 import { version } from "../../src/telemetry/version.ts";
 import { until } from "../e2e/until.ts";
-import { allCases, cases, healthyPod, manifestOf, marker, registry } from "../workloads/cases.ts";
+import { allCases, cases, healthyPod, manifestOf, marker, registry } from "../support/workloads/cases.ts";
 import { apply, get, namespace, root, shell, workspace } from "./cluster.ts";
 import { Reader } from "./reader.ts";
 import { Stage, outside } from "./stage.ts";
@@ -174,5 +174,5 @@ async function record(): Promise<void> {
       ),
     );
   }
-  await writeFile(join(root, "test/workloads/recorded.jsonl"), `${lines.join("\n")}\n`);
+  await writeFile(join(root, "test/support/workloads/recorded.jsonl"), `${lines.join("\n")}\n`);
 }

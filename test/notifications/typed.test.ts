@@ -5,7 +5,7 @@ import { render } from "../../src/commands/render.ts";
 import { send } from "../../src/commands/send.ts";
 import { resolveRules } from "../../src/core/notification/resolving/resolve.ts";
 import { runCommand } from "../docs/run-command.ts";
-import { type SendStage, startSendStage } from "../samples/send-stage.ts";
+import { type SendStage, startSendStage } from "../support/samples/send-stage.ts";
 import { clusterNotification, gitRepo, notification } from "./make-notification.ts";
 
 // What people type into a Notification, and what they are told.

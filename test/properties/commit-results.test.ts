@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { withShownStates } from "../../src/core/delivery/stream/shown-states.ts";
-import { sampleRollout } from "../samples/rollout.ts";
+import { sampleRollout } from "../support/samples/rollout.ts";
 import { resultsToReport } from "../../src/core/reports/commits/commit-results.ts";
 import { withTip } from "../../src/core/reports/commits/tip.ts";
 import { type SeenCommit, emptyJournal, observe } from "../../src/core/delivery/stream/journal.ts";

@@ -1,4 +1,4 @@
-import { listing } from "../samples/landings.ts";
+import { listing } from "../support/samples/landings.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Knowledge } from "../../src/core/state/knowledge.ts";
@@ -6,8 +6,8 @@ import { KnownCommits } from "../../src/core/git/known-commits.ts";
 import type { CommitNode } from "../../src/core/git/relation.ts";
 import type { Message } from "../../src/core/message/message.ts";
 import type { RolloutPhase } from "../../src/core/verdict/rollout.ts";
-import { sampleRollout, sampleRule } from "../samples/rollout.ts";
-import { streamPlayer } from "../samples/stream-player.ts";
+import { sampleRollout, sampleRule } from "../support/samples/rollout.ts";
+import { streamPlayer } from "../support/samples/stream-player.ts";
 import { randomHistories } from "./random-history.ts";
 
 /** A sequence of states that Fleet shows. `isUp`: the receiver answers at that step. */

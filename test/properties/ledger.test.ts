@@ -8,7 +8,7 @@ import { type Ledger, emptyLedger, isGreen } from "../../src/core/pull-requests/
 import { moved } from "../../src/core/pull-requests/move.ts";
 import { withImpacts } from "../../src/core/pull-requests/impacts.ts";
 import { afterSuccess, whileUnderWay } from "../../src/core/pull-requests/words.ts";
-import { brokenInvariants } from "../samples/ledger-invariants.ts";
+import { brokenInvariants } from "../support/samples/ledger-invariants.ts";
 
 // Pull requests set the same few values again and again, and Fleet jumps between their commits. The truth is in the values.
 

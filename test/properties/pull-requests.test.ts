@@ -1,9 +1,9 @@
-import { sampleLanding } from "../samples/landings.ts";
+import { sampleLanding } from "../support/samples/landings.ts";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { CommitNode } from "../../src/core/git/relation.ts";
 import { concernedBy } from "../../src/core/message/pull-request-view.ts";
-import { sampleRule } from "../samples/rollout.ts";
+import { sampleRule } from "../support/samples/rollout.ts";
 import { StreamWorld } from "../simulation/stream-world.ts";
 import { GitGraphs } from "./git-graph.ts";
 import { type RandomCommit, randomHistories } from "./random-history.ts";

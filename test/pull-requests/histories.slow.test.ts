@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { isNight } from "../night.ts";
-import { readmeInstall } from "../samples/readme-install.ts";
+import { readmeInstall } from "../support/samples/readme-install.ts";
 import { drawStory } from "./draw-story.ts";
 import { furtherStories, knownStories } from "./known-stories.ts";
 import { complaintLines } from "./play.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { status } from "../../src/commands/status.ts";
-import { askHistory } from "../samples/ask-history.ts";
-import { historyTerminal } from "../samples/history-terminal.ts";
+import { askHistory } from "../support/samples/ask-history.ts";
+import { historyTerminal } from "../support/samples/history-terminal.ts";
 import { recordedMoment } from "./recorded-moment.ts";
 
 /** The apps that `status` shows at a second of a recording, with Fleet's GitRepos as they were then. */

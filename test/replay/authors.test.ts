@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { podCauseOf } from "../../src/core/workloads/pod-cause.ts";
 import type { WorkloadRead } from "../../src/core/workloads/workload-reads.ts";
-import { everyCluster } from "../workloads/downstream.ts";
-import { podWith } from "../workloads/pods.ts";
+import { everyCluster } from "../support/workloads/downstream.ts";
+import { podWith } from "../support/workloads/pods.ts";
 import { heardIn } from "./heard.ts";
 
 test("hotfix: a merge behind a broken fleet.yaml hears who holds it up, and calls nobody", async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { askHistory, columnsOf } from "../samples/ask-history.ts";
+import { askHistory, columnsOf } from "../support/samples/ask-history.ts";
 import { type BesideGitea, besideGitea } from "./beside-gitea.ts";
 
 // The recordings are described in test/recordings/beside-gitea/README.md.

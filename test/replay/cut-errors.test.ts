@@ -5,7 +5,7 @@ import { cutToCause } from "../../src/core/message/errors/cut-to-cause.ts";
 import { errorLine, shortenError } from "../../src/core/message/errors/error-text.ts";
 import { lengthOf } from "../../src/core/text/cut.ts";
 import { recordingsFolder } from "./replayed.ts";
-import { errorOf } from "../samples/fleet-errors.ts";
+import { errorOf } from "../support/samples/fleet-errors.ts";
 import { bundleCause, causeText } from "../../src/core/message/sentences/cause-text.ts";
 
 /** Every text that a recorded object has under the name `message`. */

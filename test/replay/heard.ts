@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { parse } from "yaml";
 import { type Recording, readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { type Replay, type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
-import { recipeSpec } from "../samples/recipe.ts";
+import { recipeSpec } from "../support/samples/recipe.ts";
 import { recordingsFolder, runOnMs } from "./replayed.ts";
 
 export interface Heard {

@@ -10,7 +10,7 @@ import { recordedReader } from "../../src/commands/replay/recorded-hosts.ts";
 import { readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { pullRequestsIn } from "../../src/core/git/landing.ts";
-import { leftAfter, pathsOf } from "../samples/landings-text.ts";
+import { leftAfter, pathsOf } from "../support/samples/landings-text.ts";
 import { recordingsFolder } from "./replayed.ts";
 
 function temporaryFolder(): string {

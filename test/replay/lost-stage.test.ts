@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { status } from "../../src/commands/status.ts";
 import type { RolloutHistory } from "../../src/core/history/rollout-history.ts";
-import { historyTerminal } from "../samples/history-terminal.ts";
+import { historyTerminal } from "../support/samples/history-terminal.ts";
 import { type BesideGitea, besideGitea } from "./beside-gitea.ts";
 import { recordedMoment } from "./recorded-moment.ts";
 

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { type Recording, readCommits, readRecording } from "../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { objectOf } from "../../src/core/fleet/raw-value.ts";
-import { recipeSpec } from "../samples/recipe.ts";
+import { recipeSpec } from "../support/samples/recipe.ts";
 import { recordingsFolder, runOnMs } from "./replayed.ts";
 
 const notification = (name: string, spec: object) => ({

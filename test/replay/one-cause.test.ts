@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import type { Recording } from "../../src/commands/replay/recording.ts";
-import { type RecipeSpec, recipeSpec } from "../samples/recipe.ts";
+import { type RecipeSpec, recipeSpec } from "../support/samples/recipe.ts";
 import { heardIn } from "./heard.ts";
 
 /** The pager is for production. A replay knows no authors' logins, so the chat mentions a group in their place. */

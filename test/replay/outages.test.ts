@@ -4,9 +4,9 @@ import { readCommits, readRecording } from "../../src/commands/replay/recording.
 import { type Replay, replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { podCauseOf } from "../../src/core/workloads/pod-cause.ts";
 import type { WorkloadRead } from "../../src/core/workloads/workload-reads.ts";
-import { recipeSpec } from "../samples/recipe.ts";
-import { everyCluster } from "../workloads/downstream.ts";
-import { podWith } from "../workloads/pods.ts";
+import { recipeSpec } from "../support/samples/recipe.ts";
+import { everyCluster } from "../support/workloads/downstream.ts";
+import { podWith } from "../support/workloads/pods.ts";
 import { recordingsFolder, runOnMs } from "./replayed.ts";
 
 const gitea = { apiUrl: "https://gitea.example.com/api/v1", auth: { tokenSecretRef: { name: "gitea", key: "token" } } };

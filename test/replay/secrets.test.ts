@@ -16,7 +16,7 @@ import { eventTypes } from "../../src/core/event-schema/event-types.ts";
 import { project } from "../../src/core/fleet/project.ts";
 import { isPermanent } from "../../src/core/verdict/failures/is-permanent.ts";
 import { safeText } from "../../src/core/fleet/errors/read-error.ts";
-import { dumpingErrors, quotingErrors } from "../samples/fleet-errors.ts";
+import { dumpingErrors, quotingErrors } from "../support/samples/fleet-errors.ts";
 import { recordingsFolder } from "./replayed.ts";
 import { SecretValueUsers } from "../../src/core/fleet/errors/error-source.ts";
 

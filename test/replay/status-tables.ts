@@ -1,7 +1,7 @@
 import { historyName, type KeptHistory } from "../../src/core/history/kept-history.ts";
 import { fromHistoryObject, toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 import type { HistoryStore } from "../../src/ports/ports.ts";
-import { askHistory } from "../samples/ask-history.ts";
+import { askHistory } from "../support/samples/ask-history.ts";
 
 /** Keeps the histories of a replay, and what `status` prints of them in 100 columns. */
 export class StatusTables {

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { podCauseOf } from "../../src/core/workloads/pod-cause.ts";
 import type { WorkloadAnswer, WorkloadRead } from "../../src/core/workloads/workload-reads.ts";
-import { askHistory, columnsOf } from "../samples/ask-history.ts";
-import { everyCluster } from "../workloads/downstream.ts";
-import { recordedObjects } from "../workloads/recorded.ts";
+import { askHistory, columnsOf } from "../support/samples/ask-history.ts";
+import { everyCluster } from "../support/workloads/downstream.ts";
+import { recordedObjects } from "../support/workloads/recorded.ts";
 import { type BesideGitea, besideGitea } from "./beside-gitea.ts";
 
 const answering = (answer: (read: WorkloadRead) => WorkloadAnswer) => ({

@@ -5,7 +5,7 @@ import type { SimulatedWorld } from "../../simulator/simulation/simulated-world.
 import { type SlackMessage, SlackWorld } from "../../simulator/world/slack.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import type { HttpRequest } from "../../src/http/request.ts";
-import { recipe } from "../samples/recipe.ts";
+import { recipe } from "../support/samples/recipe.ts";
 
 /** A request that Slack has carried out. */
 export interface SlackCall {

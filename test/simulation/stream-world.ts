@@ -1,16 +1,16 @@
-import { withoutLandings } from "../samples/landings.ts";
+import { withoutLandings } from "../support/samples/landings.ts";
 import { consider } from "../../src/core/reports/commits/consider.ts";
 import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
 import type { DeliveryEffect, Send } from "../../src/core/delivery/stream/effect.ts";
 import type { Knowledge } from "../../src/core/state/knowledge.ts";
 import { type DeliveryState, newDeliveryState } from "../../src/core/delivery/stream/state.ts";
-import { step } from "../samples/step-delivery.ts";
+import { step } from "../support/samples/step-delivery.ts";
 import { type DeliveryInput, dueMs } from "../../src/core/delivery/step.ts";
 import { KnownCommits } from "../../src/core/git/known-commits.ts";
 import type { Message } from "../../src/core/message/message.ts";
 import type { Rule } from "../../src/core/notification/rule.ts";
 import type { RolloutPhase } from "../../src/core/verdict/rollout.ts";
-import { sampleRollout } from "../samples/rollout.ts";
+import { sampleRollout } from "../support/samples/rollout.ts";
 
 /** A fault of one effect. `lost`: it took effect, but its answer did not arrive. */
 export type Fault = "none" | "refused" | "lost" | "crashBefore" | "crashAfter";

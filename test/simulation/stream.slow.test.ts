@@ -3,7 +3,7 @@ import type { DeliveryState } from "../../src/core/delivery/stream/state.ts";
 import { storedNow } from "../../src/core/delivery/storage/stored-stream.ts";
 import type { Rule } from "../../src/core/notification/rule.ts";
 import type { RolloutPhase } from "../../src/core/verdict/rollout.ts";
-import { sampleRule } from "../samples/rollout.ts";
+import { sampleRule } from "../support/samples/rollout.ts";
 import { type Fault, StreamWorld } from "./stream-world.ts";
 import { changeStream } from "../../src/core/delivery/stream/change.ts";
 import { isNight } from "../night.ts";

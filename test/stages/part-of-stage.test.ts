@@ -4,7 +4,7 @@ import { appsOf } from "../../src/core/history/questions/apps.ts";
 import { nothingPresent } from "../../src/core/history/questions/present.ts";
 import { failsMs } from "../apps/on-call.ts";
 import { bundles, withoutBundle } from "../bundles/estate.ts";
-import { columnsOf } from "../samples/ask-history.ts";
+import { columnsOf } from "../support/samples/ask-history.ts";
 import { chart, deploysMs, startWorld, tags } from "./world.ts";
 
 // Production has several clusters. Its name stands alone only for a change that is on all of the app's clusters there.

@@ -3,7 +3,7 @@ import { apps, copied, failsMs, plain, shipped } from "../apps/on-call.ts";
 import { neighbourName } from "../bundles/neighbour.ts";
 import { drawFleet, estateOf, fleetText, type Playing } from "../random-stories/fleet.ts";
 import { blameIn, type Said } from "../random-stories/fleet-twins.ts";
-import { columnsOf } from "../samples/ask-history.ts";
+import { columnsOf } from "../support/samples/ask-history.ts";
 import type { Twin } from "./twins.ts";
 import { chart, deploysMs, startWorld, tags, type World } from "./world.ts";
 

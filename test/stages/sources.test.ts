@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { verdictOf } from "../../simulator/world/comment-table.ts";
 import { failsMs } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
-import { readmeInstall } from "../samples/readme-install.ts";
+import { readmeInstall } from "../support/samples/readme-install.ts";
 import { chart, deploysMs, startWorld, tags } from "./world.ts";
 
 const first = { dev: "1.0", prod: "1.0" };

@@ -3,8 +3,8 @@ import type { Files } from "../../simulator/world/git-repository.ts";
 import { failingAppsIn } from "../../src/core/reconcile/failing-apps.ts";
 import { plain, shipped, startOnCall } from "../apps/on-call.ts";
 import type { EstateOptions } from "../bundles/estate.ts";
-import { columnsOf } from "../samples/ask-history.ts";
-import { readmeInstall } from "../samples/readme-install.ts";
+import { columnsOf } from "../support/samples/ask-history.ts";
+import { readmeInstall } from "../support/samples/readme-install.ts";
 
 export const threeStages = { c1: "dev", c2: "prod", c3: "test" };
 /** Longer than a poll, the settle time and the wait for other stages together. */

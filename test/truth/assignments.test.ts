@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { shaOf } from "../../bench/rollout-objects.ts";
-import { JudgedFleet } from "../samples/judged-fleet.ts";
+import { JudgedFleet } from "../support/samples/judged-fleet.ts";
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;

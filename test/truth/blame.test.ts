@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { shaOf } from "../../bench/rollout-objects.ts";
 import type { BundleDeploymentRecord } from "../../src/core/fleet/record.ts";
-import { errorOf } from "../samples/fleet-errors.ts";
-import { JudgedFleet } from "../samples/judged-fleet.ts";
+import { errorOf } from "../support/samples/fleet-errors.ts";
+import { JudgedFleet } from "../support/samples/judged-fleet.ts";
 
 const minuteMs = 60_000;
 const deadlineMs = 10 * minuteMs;

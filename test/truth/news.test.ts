@@ -2,9 +2,9 @@ import { describe, expect, test } from "vitest";
 import { cluster, gitRepo, notification } from "../../bench/rollout-objects.ts";
 import { projectCluster } from "../../src/core/fleet/project-cluster.ts";
 import { type CoreInput, step } from "../../src/core/step.ts";
-import { CorePlayer } from "../samples/core-player.ts";
-import { modifiedRollout, put } from "../samples/rollout-inputs.ts";
-import { ShopStory } from "../samples/shop-story.ts";
+import { CorePlayer } from "../support/samples/core-player.ts";
+import { modifiedRollout, put } from "../support/samples/rollout-inputs.ts";
+import { ShopStory } from "../support/samples/shop-story.ts";
 
 const minuteMs = 60_000;
 const dayMs = 1_440 * minuteMs;

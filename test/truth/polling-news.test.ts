@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { GitRepoRecord } from "../../src/core/fleet/record.ts";
-import { ShopStory } from "../samples/shop-story.ts";
-import { errorOf } from "../samples/fleet-errors.ts";
+import { ShopStory } from "../support/samples/shop-story.ts";
+import { errorOf } from "../support/samples/fleet-errors.ts";
 
 const minuteMs = 60_000;
 const events = ["GitRepoUnreadable", "GitRepoReadable"] as const;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { BundleDeploymentRecord, ConditionRecord } from "../../src/core/fleet/record.ts";
-import { ShopStory } from "../samples/shop-story.ts";
-import { errorOf } from "../samples/fleet-errors.ts";
+import { ShopStory } from "../support/samples/shop-story.ts";
+import { errorOf } from "../support/samples/fleet-errors.ts";
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;

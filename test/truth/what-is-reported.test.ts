@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import type { BundleDeploymentRecord, BundleRecord, ConditionRecord, GitRepoRecord } from "../../src/core/fleet/record.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";
-import { ShopStory } from "../samples/shop-story.ts";
-import { errorOf } from "../samples/fleet-errors.ts";
+import { ShopStory } from "../support/samples/shop-story.ts";
+import { errorOf } from "../support/samples/fleet-errors.ts";
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;

@@ -1,7 +1,7 @@
 import type { KeptHistory } from "../../src/core/history/kept-history.ts";
 import { apps, failsMs, type OnCall, shipped, startOnCall } from "../apps/on-call.ts";
 import { bundles, withoutBundle } from "../bundles/estate.ts";
-import { everyCluster } from "../workloads/downstream.ts";
+import { everyCluster } from "../support/workloads/downstream.ts";
 
 const image = (app: string, name: string) => bundles({ [`apps/${app}`]: name });
 const removed = (app: string) => withoutBundle(`apps/${app}`);

@@ -4,8 +4,8 @@ import { keptAddresses } from "../../src/commands/run/sweep-histories.ts";
 import { historyName, shownHistory } from "../../src/core/history/kept-history.ts";
 import { failingAppsIn } from "../../src/core/reconcile/failing-apps.ts";
 import { plain, shipped } from "../apps/on-call.ts";
-import { askHistory, columnsOf } from "../samples/ask-history.ts";
-import { readmeInstall } from "../samples/readme-install.ts";
+import { askHistory, columnsOf } from "../support/samples/ask-history.ts";
+import { readmeInstall } from "../support/samples/readme-install.ts";
 import { type Story, type World, failsMs } from "./open-alerts-world.ts";
 
 // A fleet whose names mislead, and whose stages are in no label `env`. The files of stored/guessed-stages fit only this story.

@@ -7,8 +7,8 @@ import { restoreStream, storeStream } from "../../src/core/delivery/storage/stor
 import { observe, seenCommitsMax } from "../../src/core/delivery/stream/journal.ts";
 import { concernedBy } from "../../src/core/message/pull-request-view.ts";
 import type { Rollout } from "../../src/core/verdict/rollout.ts";
-import { listing } from "../samples/landings.ts";
-import { sampleRollout, sampleRule } from "../samples/rollout.ts";
+import { listing } from "../support/samples/landings.ts";
+import { sampleRollout, sampleRule } from "../support/samples/rollout.ts";
 
 // Build 4 of 0.1.0 has no ledger. These tests take the streams that it stored to their first outcome after the upgrade.
 

@@ -6,7 +6,7 @@ import { restoreStream, storeStream } from "../../src/core/delivery/storage/stor
 import type { KeptHistory } from "../../src/core/history/kept-history.ts";
 import { appEvents } from "../../src/core/event-schema/event-types.ts";
 import { fromHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
-import { brokenInvariants } from "../samples/ledger-invariants.ts";
+import { brokenInvariants } from "../support/samples/ledger-invariants.ts";
 
 const folder = join(import.meta.dirname, "stored");
 const linesOf = (...path: string[]) =>

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { withPath } from "../../src/core/message/webhook/webhook-follow-up.ts";
 import type { WrittenWebhook } from "../../src/core/notification/schema/webhook-schema.ts";
 import { HttpError } from "../../src/http/http-error.ts";
-import { sampleRollout } from "../samples/rollout.ts";
+import { sampleRollout } from "../support/samples/rollout.ts";
 import { json, ThreadUnderTest } from "./thread-under-test.ts";
 
 const edit = { method: "PATCH", path: "{{remembered.id}}" } as const;

@@ -13,7 +13,7 @@ import { resolveRules } from "../../src/core/notification/resolving/resolve.ts";
 import type { WrittenWebhook } from "../../src/core/notification/schema/webhook-schema.ts";
 import { runCommand } from "../docs/run-command.ts";
 import { gitRepo, notification } from "../notifications/make-notification.ts";
-import { recipe } from "../samples/recipe.ts";
+import { recipe } from "../support/samples/recipe.ts";
 
 const webhookOf = (preset: string, fields: WrittenWebhook = {}) => ({ ...recipe(preset).webhook, ...fields });
 const bodyOf = (webhook: WrittenWebhook, message: Message) =>

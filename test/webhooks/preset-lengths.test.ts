@@ -10,7 +10,7 @@ import { followUpBody } from "../../src/core/message/webhook/webhook-follow-up.t
 import { presetNames } from "../../src/core/notification/presets/presets.ts";
 import { makeWebhookConfig } from "../../src/core/notification/resolving/make-webhook-config.ts";
 import { appEvents } from "../../src/core/event-schema/event-types.ts";
-import { recipe } from "../samples/recipe.ts";
+import { recipe } from "../support/samples/recipe.ts";
 import { lengthAt, receiverLimits } from "./receiver-limits.ts";
 
 /** A text that often has its full length, and often consists of what grows when it is escaped. */

@@ -15,7 +15,7 @@ import { version } from "../../src/telemetry/version.ts";
 import { root } from "../docs/markdown.ts";
 import { runCommand } from "../docs/run-command.ts";
 import { gitRepo, notification } from "../notifications/make-notification.ts";
-import { copiedSpec, type RecipeSpec, recipeSpec } from "../samples/recipe.ts";
+import { copiedSpec, type RecipeSpec, recipeSpec } from "../support/samples/recipe.ts";
 
 /** Each app event, in the forms that take a template's other branches. */
 const messages = appEvents.flatMap((event): Message[] => {

@@ -11,9 +11,9 @@ import type { Rule } from "../../src/core/notification/rule.ts";
 import type { Rollout, RolloutPhase } from "../../src/core/verdict/rollout.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
 import { webhook } from "../../src/destinations/webhook.ts";
-import { recipe } from "../samples/recipe.ts";
-import { sampleRollout, sampleRule } from "../samples/rollout.ts";
-import { streamPlayer } from "../samples/stream-player.ts";
+import { recipe } from "../support/samples/recipe.ts";
+import { sampleRollout, sampleRule } from "../support/samples/rollout.ts";
+import { streamPlayer } from "../support/samples/stream-player.ts";
 import { credentials, statusApis, StatusHost } from "./status-hosts.ts";
 import { attemptWith, never } from "./webhook-under-test.ts";
 

@@ -7,8 +7,8 @@ import type { RolloutPhase } from "../../src/core/verdict/rollout.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
 import { webhook } from "../../src/destinations/webhook.ts";
 import type { HttpRequest, HttpResponse } from "../../src/http/request.ts";
-import { sampleRollout, sampleRule } from "../samples/rollout.ts";
-import { streamPlayer } from "../samples/stream-player.ts";
+import { sampleRollout, sampleRule } from "../support/samples/rollout.ts";
+import { streamPlayer } from "../support/samples/stream-player.ts";
 import { attemptWith, never } from "./webhook-under-test.ts";
 
 export const json = (status: number, body: object = {}): HttpResponse => ({ status, headers: {}, body: JSON.stringify(body) });

@@ -5,8 +5,8 @@ import type { Attempt, DestinationIo } from "../../src/destinations/destination.
 import type { HttpRequest, HttpResponse } from "../../src/http/request.ts";
 import { SecretMissingError } from "../../src/secrets/secret-missing-error.ts";
 import { webhook } from "../../src/destinations/webhook.ts";
-import { sampleRule } from "../samples/rollout.ts";
-import { sampleWebhook } from "../samples/webhook.ts";
+import { sampleRule } from "../support/samples/rollout.ts";
+import { sampleWebhook } from "../support/samples/webhook.ts";
 import { hostThrough } from "../github/host-of.ts";
 
 export const now = Date.parse("2026-11-23T12:02:30.700Z");

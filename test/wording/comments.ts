@@ -2,8 +2,8 @@ import { announcementBody } from "../../src/core/message/comment/announcement.ts
 import { type CommentRow, waitingDetail } from "../../src/core/message/comment/comment-row.ts";
 import { commentBody } from "../../src/core/message/comment/comment.ts";
 import { podFaults } from "../../src/core/verdict/rollout.ts";
-import { sampleRow } from "../samples/comment-row.ts";
-import { commentStates, failedRow, stageRow, standing } from "../samples/comment-states.ts";
+import { sampleRow } from "../support/samples/comment-row.ts";
+import { commentStates, failedRow, stageRow, standing } from "../support/samples/comment-states.ts";
 
 const { commit } = sampleRow();
 const named = (...names: readonly string[]) => names.map((name) => ({ name }));

@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { busyWeeks } from "../../../test/samples/busy-weeks.ts";
-import { commonLayout } from "../../../test/samples/common-layout.ts";
-import { oneCluster } from "../../../test/samples/large-layouts.ts";
+import { busyWeeks } from "../../../test/support/samples/busy-weeks.ts";
+import { commonLayout } from "../../../test/support/samples/common-layout.ts";
+import { oneCluster } from "../../../test/support/samples/large-layouts.ts";
 import {
   firstRolloutMs,
   sampleCommit,
   sampleHistory,
   samplePastRollout as rollout,
   samplePullRequest,
-} from "../../../test/samples/rollout-history.ts";
+} from "../../../test/support/samples/rollout-history.ts";
 import { appsOf } from "../../core/history/questions/apps.ts";
 import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import { type Address, queryOf, readAddress } from "./address.ts";

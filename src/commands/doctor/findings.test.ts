@@ -1,8 +1,14 @@
 import { readFile } from "node:fs/promises";
 import { describe, expect, test } from "vitest";
-import { type DoctorStage, addUsualFleet, pagerSpec, useDoctorStage, withInstall } from "../../../test/samples/doctor-stage.ts";
+import {
+  type DoctorStage,
+  addUsualFleet,
+  pagerSpec,
+  useDoctorStage,
+  withInstall,
+} from "../../../test/support/samples/doctor-stage.ts";
 import { doctorCodes } from "./finding.ts";
-import { LookingAhead, deployedShop, labelledCluster, notified } from "../../../test/samples/looking-ahead.ts";
+import { LookingAhead, deployedShop, labelledCluster, notified } from "../../../test/support/samples/looking-ahead.ts";
 
 const start = useDoctorStage();
 

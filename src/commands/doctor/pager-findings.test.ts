@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { pagerSpec, useDoctorStage, withInstall } from "../../../test/samples/doctor-stage.ts";
+import { pagerSpec, useDoctorStage, withInstall } from "../../../test/support/samples/doctor-stage.ts";
 
 const start = useDoctorStage();
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sampleRollout } from "../../../test/samples/rollout.ts";
+import { sampleRollout } from "../../../test/support/samples/rollout.ts";
 import { project } from "../../core/fleet/project.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import type { ReasonCode } from "../../core/verdict/reasons/reason-codes.ts";

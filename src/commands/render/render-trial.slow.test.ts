@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { startWebhookReceiver } from "../../../simulator/faces/webhook-receiver.ts";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
 import { createReceiverWorld, type ReceiverWorld } from "../../../simulator/world/receiver.ts";
-import { sampleSettings } from "../../../test/samples/settings.ts";
+import { sampleSettings } from "../../../test/support/samples/settings.ts";
 import type { PullRequest } from "../../core/git/relation.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import { eventTypes } from "../../core/notification/rule.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleHistory, samplePastRollout } from "../../../test/samples/rollout-history.ts";
+import { sampleHistory, samplePastRollout } from "../../../test/support/samples/rollout-history.ts";
 import type { KeptHistory } from "../../core/history/kept-history.ts";
 import type { PastRollout } from "../../core/history/rollout-history.ts";
 import type { HistoryStore } from "../../ports/ports.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleSettings } from "../../../test/samples/settings.ts";
+import { sampleSettings } from "../../../test/support/samples/settings.ts";
 import type { Settings } from "../../settings/settings.ts";
 import { gitHubAccess } from "./github-access.ts";
 

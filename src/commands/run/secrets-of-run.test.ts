@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { useSimulatedCluster, write } from "../../../test/kubernetes/simulated-cluster.ts";
+import { useSimulatedCluster, write } from "../../../test/support/kubernetes/simulated-cluster.ts";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { SecretReader } from "../../kubernetes/secret-reader.ts";
 import { SecretMissingError } from "../../secrets/secret-missing-error.ts";

@@ -6,7 +6,7 @@ import { beginOrphanhood } from "../../core/delivery/stream/orphanhood.ts";
 import { openStream } from "../../core/delivery/stream/state.ts";
 import { anyRepository } from "../../core/notification/resolving/repository-policy.ts";
 import { newCoreState } from "../../core/state/core-state.ts";
-import { sampleRule } from "../../../test/samples/rollout.ts";
+import { sampleRule } from "../../../test/support/samples/rollout.ts";
 import { sweepHistories } from "./sweep-histories.ts";
 
 test("sweeps each hour, and within half a minute after a history has lost its stream", async () => {

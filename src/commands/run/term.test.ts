@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { until, useSimulatedCluster, writeBundle } from "../../../test/kubernetes/simulated-cluster.ts";
+import { until, useSimulatedCluster, writeBundle } from "../../../test/support/kubernetes/simulated-cluster.ts";
 import { noClients } from "../../hosts/github/no-clients.ts";
 import { createHttpClient } from "../../http/client.ts";
 import { Health } from "../../telemetry/health.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
-import { historyTerminal } from "../../../test/samples/history-terminal.ts";
-import { sampleCommit, sampleHistory, samplePastRollout } from "../../../test/samples/rollout-history.ts";
-import { stagedNowMs } from "../../../test/samples/staged-histories.ts";
+import { historyTerminal } from "../../../test/support/samples/history-terminal.ts";
+import { sampleCommit, sampleHistory, samplePastRollout } from "../../../test/support/samples/rollout-history.ts";
+import { stagedNowMs } from "../../../test/support/samples/staged-histories.ts";
 import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import { history } from "../history.ts";
 import { status } from "../status.ts";

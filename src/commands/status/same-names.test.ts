@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { askHistory, columnsOf } from "../../../test/samples/ask-history.ts";
-import { bundledHistory } from "../../../test/samples/bundled-histories.ts";
+import { askHistory, columnsOf } from "../../../test/support/samples/ask-history.ts";
+import { bundledHistory } from "../../../test/support/samples/bundled-histories.ts";
 
 const withCart = (gitRepo: string, repository: string, other: string) =>
   bundledHistory(gitRepo, [{ folder: "apps/cart" }, { folder: `apps/${other}` }], {

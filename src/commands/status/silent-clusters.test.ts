@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from "vitest";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
-import { startSampleBoard, writeCheckins, writeFleetCounts } from "../../../test/samples/board.ts";
-import { historyTerminal } from "../../../test/samples/history-terminal.ts";
-import { sampleHistory } from "../../../test/samples/rollout-history.ts";
-import { stagedNowMs } from "../../../test/samples/staged-histories.ts";
+import { startSampleBoard, writeCheckins, writeFleetCounts } from "../../../test/support/samples/board.ts";
+import { historyTerminal } from "../../../test/support/samples/history-terminal.ts";
+import { sampleHistory } from "../../../test/support/samples/rollout-history.ts";
+import { stagedNowMs } from "../../../test/support/samples/staged-histories.ts";
 import { checkinAnnotation } from "../../kubernetes/lease-object.ts";
 import { status } from "../status.ts";
 

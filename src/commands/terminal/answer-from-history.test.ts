@@ -2,9 +2,9 @@ import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, test } from "vitest";
-import { historyTerminal } from "../../../test/samples/history-terminal.ts";
-import { sampleHistory, samplePastRollout as rollout, samplePullRequest } from "../../../test/samples/rollout-history.ts";
-import { stagedHistories } from "../../../test/samples/staged-histories.ts";
+import { historyTerminal } from "../../../test/support/samples/history-terminal.ts";
+import { sampleHistory, samplePastRollout as rollout, samplePullRequest } from "../../../test/support/samples/rollout-history.ts";
+import { stagedHistories } from "../../../test/support/samples/staged-histories.ts";
 import { history } from "../history.ts";
 import { status } from "../status.ts";
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { type Asked, askHistory, columnsOf } from "../../../test/samples/ask-history.ts";
-import { platformHistory } from "../../../test/samples/bundled-histories.ts";
-import { sampleFleetCounts } from "../../../test/samples/busy-weeks.ts";
-import { crowdedApps, oneCluster, threeStages } from "../../../test/samples/crowded-histories.ts";
-import { historyTerminal } from "../../../test/samples/history-terminal.ts";
+import { type Asked, askHistory, columnsOf } from "../../../test/support/samples/ask-history.ts";
+import { platformHistory } from "../../../test/support/samples/bundled-histories.ts";
+import { sampleFleetCounts } from "../../../test/support/samples/busy-weeks.ts";
+import { crowdedApps, oneCluster, threeStages } from "../../../test/support/samples/crowded-histories.ts";
+import { historyTerminal } from "../../../test/support/samples/history-terminal.ts";
 import { status } from "../status.ts";
 import { widthOf } from "./width.ts";
 

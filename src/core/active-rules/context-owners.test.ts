@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { notification } from "../../../test/notifications/make-notification.ts";
-import { sampleGitRepo } from "../../../test/samples/rollout.ts";
+import { sampleGitRepo } from "../../../test/support/samples/rollout.ts";
 import { newCoreState } from "../state/core-state.ts";
 import { anyRepository } from "../notification/resolving/repository-policy.ts";
 import { resolveRules } from "../notification/resolving/resolve.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { gitRepo, shaOf } from "../../../bench/rollout-objects.ts";
-import { put } from "../../../test/samples/rollout-inputs.ts";
+import { put } from "../../../test/support/samples/rollout-inputs.ts";
 import type { InquiryAnswer } from "../git/inquiry-answer.ts";
 import { accountsFor } from "./git-accounts.ts";
 import { limits } from "../limits.ts";

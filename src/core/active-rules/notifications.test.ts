@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { cluster, notification as writtenNotification, shaOf } from "../../../bench/rollout-objects.ts";
-import { CorePlayer } from "../../../test/samples/core-player.ts";
-import { modifiedRollout, put } from "../../../test/samples/rollout-inputs.ts";
-import { ShopStory } from "../../../test/samples/shop-story.ts";
+import { CorePlayer } from "../../../test/support/samples/core-player.ts";
+import { modifiedRollout, put } from "../../../test/support/samples/rollout-inputs.ts";
+import { ShopStory } from "../../../test/support/samples/shop-story.ts";
 import { gitRepo } from "../../../test/notifications/make-notification.ts";
-import { sampleRule } from "../../../test/samples/rollout.ts";
+import { sampleRule } from "../../../test/support/samples/rollout.ts";
 import { newCoreState } from "../state/core-state.ts";
 import { openStream } from "../delivery/stream/state.ts";
 import { becomeParked } from "../delivery/stream/front.ts";

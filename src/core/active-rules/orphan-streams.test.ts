@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { cluster, gitRepo, notification, type Rollout, shaOf } from "../../../bench/rollout-objects.ts";
-import { CorePlayer } from "../../../test/samples/core-player.ts";
-import { modifiedRollout, put } from "../../../test/samples/rollout-inputs.ts";
+import { CorePlayer } from "../../../test/support/samples/core-player.ts";
+import { modifiedRollout, put } from "../../../test/support/samples/rollout-inputs.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import type { CoreInput } from "../step.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { notification, shaOf } from "../../../bench/rollout-objects.ts";
-import { CorePlayer } from "../../../test/samples/core-player.ts";
-import { modifiedRollout } from "../../../test/samples/rollout-inputs.ts";
+import { CorePlayer } from "../../../test/support/samples/core-player.ts";
+import { modifiedRollout } from "../../../test/support/samples/rollout-inputs.ts";
 
 const object = notification([{ name: "hook", webhook: { url: "https://hooks.example.com" } }]);
 const rollout = { gitRepo: "shop", commit: shaOf("a"), repo: "https://git.example.com/acme/shop.git", clusters: ["c0"] };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleGitRepo } from "../../../test/samples/rollout.ts";
+import { sampleGitRepo } from "../../../test/support/samples/rollout.ts";
 import { bundleNameOf } from "../fleet/bundle-name.ts";
 import type { BundleRecord } from "../fleet/record.ts";
 import { type ToName, namesOf } from "./name.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleRollout } from "../../../test/samples/rollout.ts";
+import { sampleRollout } from "../../../test/support/samples/rollout.ts";
 import { contentOf } from "../../kubernetes/versions/bundle-versions.ts";
 import type { BundleRecord } from "../fleet/record.ts";
 import type { Version } from "../fleet/version.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { dumpingErrors, quotingErrors } from "../../../test/samples/fleet-errors.ts";
+import { dumpingErrors, quotingErrors } from "../../../test/support/samples/fleet-errors.ts";
 import { rereadSentence, rereadWholeError } from "./error-texts.ts";
 import { writeSentence } from "../message/sentences/sentence.ts";
 import { bundleCause } from "../message/sentences/cause-text.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { failedRow, stageRow } from "../../../test/samples/comment-states.ts";
+import { failedRow, stageRow } from "../../../test/support/samples/comment-states.ts";
 import type { CommentRow } from "../message/comment/comment-row.ts";
 import { commentBody } from "../message/comment/comment.ts";
 import { isSameComment, isSameStatus } from "./same-in-other-words.ts";

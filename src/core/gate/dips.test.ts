@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleRollout } from "../../../test/samples/rollout.ts";
+import { sampleRollout } from "../../../test/support/samples/rollout.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { Judgement } from "../verdict/judge.ts";

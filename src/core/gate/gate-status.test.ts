@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleRollout } from "../../../test/samples/rollout.ts";
+import { sampleRollout } from "../../../test/support/samples/rollout.ts";
 import type { Rule } from "../notification/rule.ts";
 import { currentStatus } from "./gate-status.ts";
 import type { Gate } from "./gate.ts";

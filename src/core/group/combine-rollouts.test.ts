@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { sampleClusters, sampleGitRepo, sampleRollout } from "../../../test/samples/rollout.ts";
+import { sampleClusters, sampleGitRepo, sampleRollout } from "../../../test/support/samples/rollout.ts";
 import type { RelationOrUnknown } from "../git/relation.ts";
 import { statusDescription } from "../message/status/status-description.ts";
 import { compose } from "../message/compose.ts";

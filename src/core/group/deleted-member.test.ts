@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { bundleDeployment, cluster, gitRepo, notification, type Rollout, shaOf } from "../../../bench/rollout-objects.ts";
-import { modifiedRollout, noOthers, put } from "../../../test/samples/rollout-inputs.ts";
+import { modifiedRollout, noOthers, put } from "../../../test/support/samples/rollout-inputs.ts";
 import { newCoreState } from "../state/core-state.ts";
 import { anyRepository } from "../notification/resolving/repository-policy.ts";
 import { type CoreInput, dueMs, step } from "../step.ts";

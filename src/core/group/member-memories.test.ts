@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleGitRepo, sampleRollout, sampleRule } from "../../../test/samples/rollout.ts";
+import { sampleGitRepo, sampleRollout, sampleRule } from "../../../test/support/samples/rollout.ts";
 import { limits } from "../limits.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import { newMemory } from "../verdict/tracking/memory.ts";

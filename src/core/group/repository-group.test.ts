@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sampleGitRepo, sampleRollout, sampleRule } from "../../../test/samples/rollout.ts";
+import { sampleGitRepo, sampleRollout, sampleRule } from "../../../test/support/samples/rollout.ts";
 import { RepositoryGroups } from "./repository-groups.ts";
 import { groupOf, isGroupUid, isOfGroup } from "./repository-group.ts";
 

@@ -1,6 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { sampleCommit, samplePastRollout, samplePullRequest, sampleHistory } from "../../../test/samples/rollout-history.ts";
-import { sampleRule } from "../../../test/samples/rollout.ts";
+import {
+  sampleCommit,
+  samplePastRollout,
+  samplePullRequest,
+  sampleHistory,
+} from "../../../test/support/samples/rollout-history.ts";
+import { sampleRule } from "../../../test/support/samples/rollout.ts";
 import type { ForHistory } from "../message/history/for-history.ts";
 import type { Message } from "../message/message.ts";
 import { sampleMessage } from "../message/sample-message.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { sampleRule } from "../../../test/samples/rollout.ts";
-import { ShopStory } from "../../../test/samples/shop-story.ts";
+import { sampleRule } from "../../../test/support/samples/rollout.ts";
+import { ShopStory } from "../../../test/support/samples/shop-story.ts";
 import { storeMessage } from "../delivery/storage/stored-message.ts";
 import { historyAfter } from "./history-after.ts";
 import type { KeptHistory } from "./kept-history.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleGitRepo, sampleRollout } from "../../../test/samples/rollout.ts";
+import { sampleGitRepo, sampleRollout } from "../../../test/support/samples/rollout.ts";
 import { withoutForeignCommit } from "./foreign-commit.ts";
 import { newMemory } from "../verdict/tracking/memory.ts";
 import type { Rollout } from "../verdict/rollout.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { ShardedCluster } from "../../../test/samples/sharded-cluster.ts";
+import { ShardedCluster } from "../../../test/support/samples/sharded-cluster.ts";
 import { handoverRetryMs, handoverMaxMs } from "./take-over.ts";
 
 describe("a GitRepo that moves to another shard", () => {

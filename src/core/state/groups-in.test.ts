@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleGitRepo } from "../../../test/samples/rollout.ts";
+import { sampleGitRepo } from "../../../test/support/samples/rollout.ts";
 import { newCoreState } from "./core-state.ts";
 import { openStream } from "../delivery/stream/state.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";

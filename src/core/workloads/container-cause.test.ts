@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { marker } from "../../../test/workloads/cases.ts";
-import { causeOfPods, podWith, waitingFor } from "../../../test/workloads/pods.ts";
+import { marker } from "../../../test/support/workloads/cases.ts";
+import { causeOfPods, podWith, waitingFor } from "../../../test/support/workloads/pods.ts";
 
 const container = { resources: { limits: { memory: "4Mi" } } };
 const ended = (exitCode: number, reason = "Error") => ({ state: { terminated: { reason, exitCode } } });

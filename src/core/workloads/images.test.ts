@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { everyCluster } from "../../../test/workloads/downstream.ts";
+import { everyCluster } from "../../../test/support/workloads/downstream.ts";
 import { type GitRepoView, Inventory } from "../fleet/inventory.ts";
 import { Alarm } from "../verdict/alarm.ts";
 import type { JudgedDeployment } from "../verdict/clusters/judged.ts";

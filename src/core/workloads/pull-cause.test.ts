@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { causeOfPods, image, podWith, waitingFor } from "../../../test/workloads/pods.ts";
+import { causeOfPods, image, podWith, waitingFor } from "../../../test/support/workloads/pods.ts";
 
 const containerd = (error: string) => `failed to pull and unpack image "${image}": ${error}`;
 const resolving = (error: string) => containerd(`failed to resolve reference "${image}": ${error}`);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { causeOfPods, podWith } from "../../../test/workloads/pods.ts";
+import { causeOfPods, podWith } from "../../../test/support/workloads/pods.ts";
 
 const causeOf = (message: string, status: object = {}, reason = "Unschedulable") =>
   causeOfPods([podWith({ status: { conditions: [{ type: "PodScheduled", status: "False", reason, message }], ...status } })]);

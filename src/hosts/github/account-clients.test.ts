@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
 import { acmeShop as repository, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
-import { sampleSettings } from "../../../test/samples/settings.ts";
+import { sampleSettings } from "../../../test/support/samples/settings.ts";
 import type { HostAccount } from "../../core/destination/account.ts";
 import type { SecretReference } from "../../core/notification/rule.ts";
 import { SecretMissingError } from "../../secrets/secret-missing-error.ts";

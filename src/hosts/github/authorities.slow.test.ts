@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
 import { createAuthority } from "../../../simulator/world/certificates.ts";
 import { neverAborted as signal } from "../../../test/github/destination-under-test.ts";
-import { sampleSettings } from "../../../test/samples/settings.ts";
+import { sampleSettings } from "../../../test/support/samples/settings.ts";
 import type { HostAccount } from "../../core/destination/account.ts";
 import { systemClock } from "../../clock/system-clock.ts";
 import { createHttpClient, type HttpClient } from "../../http/client.ts";

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
-import { sampleSettings } from "../../../test/samples/settings.ts";
+import { sampleSettings } from "../../../test/support/samples/settings.ts";
 import { hooksFetchedMs, hookMissedMs } from "./missed-hooks.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { createLog } from "../../telemetry/log.ts";

@@ -3,7 +3,7 @@ import { pino } from "pino";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
 import { acmeShop as repository, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
-import { sampleSettings } from "../../../test/samples/settings.ts";
+import { sampleSettings } from "../../../test/support/samples/settings.ts";
 import type { CommitNode, Repository } from "../../core/git/relation.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { type RunningServer, startServer } from "../../http/server.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { allCases, type Case, cases, marker } from "../../../test/workloads/cases.ts";
-import { clientWith } from "../../../test/workloads/downstream.ts";
-import { recordedObjects } from "../../../test/workloads/recorded.ts";
+import { allCases, type Case, cases, marker } from "../../../test/support/workloads/cases.ts";
+import { clientWith } from "../../../test/support/workloads/downstream.ts";
+import { recordedObjects } from "../../../test/support/workloads/recorded.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import type { BundleDeploymentRecord } from "../../core/fleet/record.ts";
 import { writeSentence } from "../../core/message/sentences/sentence.ts";

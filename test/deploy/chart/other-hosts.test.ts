@@ -5,7 +5,7 @@ import { check } from "../../../src/commands/check.ts";
 import { gitHubAccess } from "../../../src/commands/run/github-access.ts";
 import { root } from "../../docs/markdown.ts";
 import { runCommand } from "../../docs/run-command.ts";
-import { sampleSettings } from "../../samples/settings.ts";
+import { sampleSettings } from "../../support/samples/settings.ts";
 import { podsOf, render, variablesOf } from "./render.ts";
 
 const guide = (name: string) => readFileSync(join(root, `docs/guide/${name}.md`), "utf8");

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { RenderOptions } from "../../../scripts/generate/helm.ts";
-import { readmeInstall } from "../../samples/readme-install.ts";
+import { readmeInstall } from "../../support/samples/readme-install.ts";
 import { podsOf, refusal, render } from "./render.ts";
 
 const singleValues = [

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { readSettings } from "../../../src/settings/settings.ts";
-import { samplePrivateKey } from "../../samples/private-key.ts";
+import { samplePrivateKey } from "../../support/samples/private-key.ts";
 import { podsOf, refusal, render, variablesOf } from "./render.ts";
 
 const chart = join(import.meta.dirname, "../../../deploy/chart");

@@ -1,6 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { LookingAhead, bareGitRepo, deployedShop, labelledCluster, notified } from "../../../../test/samples/looking-ahead.ts";
-import { readmeInstall } from "../../../../test/samples/readme-install.ts";
+import {
+  LookingAhead,
+  bareGitRepo,
+  deployedShop,
+  labelledCluster,
+  notified,
+} from "../../../../test/support/samples/looking-ahead.ts";
+import { readmeInstall } from "../../../../test/support/samples/readme-install.ts";
 import { repositoryPolicy } from "../../notification/resolving/repository-policy.ts";
 import type { CoreInput } from "../../step.ts";
 import { countForeseen } from "./preflight.ts";

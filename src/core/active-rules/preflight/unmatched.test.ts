@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { LookingAhead, bareGitRepo, labelledCluster, notified } from "../../../../test/samples/looking-ahead.ts";
+import { LookingAhead, bareGitRepo, labelledCluster, notified } from "../../../../test/support/samples/looking-ahead.ts";
 import type { CoreInput } from "../../step.ts";
 
 const hook = "destinations: [{ name: hook, webhook: { url: https://example.com } }]";

@@ -1,8 +1,8 @@
-import { withoutLandings } from "../../../../test/samples/landings.ts";
+import { withoutLandings } from "../../../../test/support/samples/landings.ts";
 import { describe, expect, test } from "vitest";
-import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
-import { step } from "../../../../test/samples/step-delivery.ts";
-import { sampleWebhook } from "../../../../test/samples/webhook.ts";
+import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
+import { step } from "../../../../test/support/samples/step-delivery.ts";
+import { sampleWebhook } from "../../../../test/support/samples/webhook.ts";
 import { limits } from "../../limits.ts";
 import { breakerPauseMaxMs } from "../stream/endpoint.ts";
 import type { Rule } from "../../notification/rule.ts";

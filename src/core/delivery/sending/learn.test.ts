@@ -1,8 +1,8 @@
-import { withoutLandings } from "../../../../test/samples/landings.ts";
+import { withoutLandings } from "../../../../test/support/samples/landings.ts";
 import { describe, expect, test } from "vitest";
-import { sampleCommitStatus } from "../../../../test/samples/commit-status.ts";
-import { step } from "../../../../test/samples/step-delivery.ts";
-import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
+import { sampleCommitStatus } from "../../../../test/support/samples/commit-status.ts";
+import { step } from "../../../../test/support/samples/step-delivery.ts";
+import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
 import { limits } from "../../limits.ts";
 import { acknowledgementFlushMs } from "../stream/delivery.ts";
 import type { Rule } from "../../notification/rule.ts";

@@ -1,7 +1,7 @@
-import { listing } from "../../../../test/samples/landings.ts";
+import { listing } from "../../../../test/support/samples/landings.ts";
 import { describe, expect, test } from "vitest";
-import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
-import { step } from "../../../../test/samples/step-delivery.ts";
+import { sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
+import { step } from "../../../../test/support/samples/step-delivery.ts";
 import type { PullRequest, Relation } from "../../git/relation.ts";
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";

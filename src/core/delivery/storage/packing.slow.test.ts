@@ -1,8 +1,8 @@
-import { withoutLandings } from "../../../../test/samples/landings.ts";
+import { withoutLandings } from "../../../../test/support/samples/landings.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
-import { step } from "../../../../test/samples/step-delivery.ts";
+import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
+import { step } from "../../../../test/support/samples/step-delivery.ts";
 import { limits } from "../../limits.ts";
 import { deliveryBytesMax } from "../stream/delivery.ts";
 import { consider } from "../../reports/commits/consider.ts";

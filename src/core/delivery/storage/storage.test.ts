@@ -1,7 +1,7 @@
-import { withoutLandings } from "../../../../test/samples/landings.ts";
+import { withoutLandings } from "../../../../test/support/samples/landings.ts";
 import { expect, test } from "vitest";
-import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
-import { step } from "../../../../test/samples/step-delivery.ts";
+import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
+import { step } from "../../../../test/support/samples/step-delivery.ts";
 import { savesInFlightMax } from "./storage.ts";
 import { consider } from "../../reports/commits/consider.ts";
 import { dueMs } from "../step.ts";

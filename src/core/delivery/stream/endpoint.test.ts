@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { sampleRule } from "../../../../test/samples/rollout.ts";
-import { sampleWebhook } from "../../../../test/samples/webhook.ts";
+import { sampleRule } from "../../../../test/support/samples/rollout.ts";
+import { sampleWebhook } from "../../../../test/support/samples/webhook.ts";
 import type { Rule, WebhookConfig } from "../../notification/rule.ts";
 import { limits } from "../../limits.ts";
 import {

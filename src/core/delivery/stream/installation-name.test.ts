@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
-import { streamPlayer } from "../../../../test/samples/stream-player.ts";
+import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
+import { streamPlayer } from "../../../../test/support/samples/stream-player.ts";
 import { cloudEvent } from "../../message/webhook/cloud-event.ts";
 import { eventBody, templateContext } from "../../message/event-document.ts";
 import type { RolloutPhase } from "../../verdict/rollout.ts";

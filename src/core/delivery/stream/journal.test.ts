@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleRollout } from "../../../../test/samples/rollout.ts";
+import { sampleRollout } from "../../../../test/support/samples/rollout.ts";
 import type { RolloutPhase } from "../../verdict/rollout.ts";
 import { type Journal, emptyJournal, observe, ranBefore } from "./journal.ts";
 import { withShownStates, withStatesInDoubt } from "./shown-states.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
-import { streamPlayer } from "../../../../test/samples/stream-player.ts";
+import { sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
+import { streamPlayer } from "../../../../test/support/samples/stream-player.ts";
 import type { Outcome } from "./outcome.ts";
 
 const limited: Outcome = { kind: "retry", reason: "429", notBeforeMs: 0, endpointUntilMs: 0 };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { jobErrors, ofDependency, ofDownload, ofGit, ofIndex, ofRegistry } from "../../../../test/samples/job-errors.ts";
+import { jobErrors, ofDependency, ofDownload, ofGit, ofIndex, ofRegistry } from "../../../../test/support/samples/job-errors.ts";
 import { type JobFault, mayPass, readJobError } from "./job-error.ts";
 
 const ofCache = 'failed to process bundle: failed reading resources for "apps/cache": ';

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { dumpingErrors, quotingErrors } from "../../../../test/samples/fleet-errors.ts";
+import { dumpingErrors, quotingErrors } from "../../../../test/support/samples/fleet-errors.ts";
 import { readError, safeText, splitHint } from "./read-error.ts";
 
 /** Each has the marker at both ends, so that any half of it is found. */

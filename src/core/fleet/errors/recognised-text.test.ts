@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { safeText } from "./read-error.ts";
 
-const errors = readFileSync(new URL("../../../../test/samples/everyday-errors.txt", import.meta.url), "utf8")
+const errors = readFileSync(new URL("../../../../test/support/samples/everyday-errors.txt", import.meta.url), "utf8")
   .split("\n")
   .filter((it) => it !== "" && !it.startsWith("#"));
 const values = ["zq7", "zq7 4711 Zq7", "zq7.example.com:4711", "zq7 is not zq7", "zq7: it is too long, zq7: expected zq7"];

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleHistory, samplePastRollout } from "../../../../test/samples/rollout-history.ts";
+import { sampleHistory, samplePastRollout } from "../../../../test/support/samples/rollout-history.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
 import { appsOf, presentAppsOf } from "./apps.ts";
 import { findChanges } from "./find-changes.ts";

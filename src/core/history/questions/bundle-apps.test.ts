@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { askHistory } from "../../../../test/samples/ask-history.ts";
-import { type SampleBundle, bundledHistory, platformHistory } from "../../../../test/samples/bundled-histories.ts";
-import { sampleHistory } from "../../../../test/samples/rollout-history.ts";
+import { askHistory } from "../../../../test/support/samples/ask-history.ts";
+import { type SampleBundle, bundledHistory, platformHistory } from "../../../../test/support/samples/bundled-histories.ts";
+import { sampleHistory } from "../../../../test/support/samples/rollout-history.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
 import { appsOf } from "./apps.ts";
 import { bundleAppsOf } from "./bundle-apps.ts";

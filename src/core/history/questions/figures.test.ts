@@ -5,7 +5,7 @@ import {
   sampleHistory,
   samplePastRollout as rollout,
   samplePullRequest,
-} from "../../../../test/samples/rollout-history.ts";
+} from "../../../../test/support/samples/rollout-history.ts";
 import { figuresOf } from "./figures.ts";
 
 const at = (hours: number, minutes = 0) => firstRolloutMs + (hours * 60 + minutes) * 60_000;

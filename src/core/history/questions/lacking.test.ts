@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sampleCommit, sampleHistory, samplePastRollout as rollout } from "../../../../test/samples/rollout-history.ts";
+import { sampleCommit, sampleHistory, samplePastRollout as rollout } from "../../../../test/support/samples/rollout-history.ts";
 import type { PastRollout, RolloutHistory, Version } from "../rollout-history.ts";
 import { type App, appsOf } from "./apps.ts";
 import { lackingIn } from "./lacking.ts";

@@ -1,5 +1,9 @@
 import { expect, test } from "vitest";
-import { sampleCommit, samplePastRollout as rollout, samplePullRequest } from "../../../../test/samples/rollout-history.ts";
+import {
+  sampleCommit,
+  samplePastRollout as rollout,
+  samplePullRequest,
+} from "../../../../test/support/samples/rollout-history.ts";
 import type { PastRollout } from "../rollout-history.ts";
 import { shownOutcome } from "./past-rollouts.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { firstRolloutMs, sampleHistory, samplePastRollout as rollout } from "../../../../test/samples/rollout-history.ts";
+import { firstRolloutMs, sampleHistory, samplePastRollout as rollout } from "../../../../test/support/samples/rollout-history.ts";
 import { ranAt } from "./ran-at.ts";
 
 const at = (hours: number, minutes: number) => firstRolloutMs + (hours * 60 + minutes) * 60_000;

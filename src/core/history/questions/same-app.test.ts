@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sampleHistory } from "../../../../test/samples/rollout-history.ts";
+import { sampleHistory } from "../../../../test/support/samples/rollout-history.ts";
 import { stageLabelsOf } from "../../app/labels.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
 import { appsOf } from "./apps.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleCommit, sampleHistory, samplePastRollout as rollout } from "../../../../test/samples/rollout-history.ts";
+import { sampleCommit, sampleHistory, samplePastRollout as rollout } from "../../../../test/support/samples/rollout-history.ts";
 import type { RolloutHistory } from "../rollout-history.ts";
 import { appsOf } from "./apps.ts";
 import type { FleetCounts, Present } from "./present.ts";

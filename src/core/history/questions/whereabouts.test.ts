@@ -4,7 +4,7 @@ import {
   sampleHistory,
   samplePastRollout as rollout,
   samplePullRequest as pullRequest,
-} from "../../../../test/samples/rollout-history.ts";
+} from "../../../../test/support/samples/rollout-history.ts";
 import { shownHistory } from "../kept-history.ts";
 import type { PastRollout, RolloutHistory, TakenAway } from "../rollout-history.ts";
 import { type App, appsOf } from "./apps.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleRow } from "../../../../test/samples/comment-row.ts";
+import { sampleRow } from "../../../../test/support/samples/comment-row.ts";
 import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
 import { commentBody } from "./comment.ts";
 import type { CommentRow } from "./comment-row.ts";

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { tableRows, verdictOf } from "../../../../simulator/world/comment-table.ts";
-import { commentStates, failedRow, stageRow } from "../../../../test/samples/comment-states.ts";
+import { commentStates, failedRow, stageRow } from "../../../../test/support/samples/comment-states.ts";
 import { commentBody } from "./comment.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { shortLabel } from "./row-verdict.ts";

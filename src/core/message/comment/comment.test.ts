@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { sampleRow as row } from "../../../../test/samples/comment-row.ts";
+import { sampleRow as row } from "../../../../test/support/samples/comment-row.ts";
 import { commentBody } from "./comment.ts";
 import { type CommentRow, waitingDetail } from "./comment-row.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { jobErrors } from "../../../../test/samples/job-errors.ts";
+import { jobErrors } from "../../../../test/support/samples/job-errors.ts";
 import { cutToCause } from "./cut-to-cause.ts";
 import { errorBlock, errorLine, shortenError } from "./error-text.ts";
-import { errorOf } from "../../../../test/samples/fleet-errors.ts";
+import { errorOf } from "../../../../test/support/samples/fleet-errors.ts";
 
 /** Every message here but those marked "in the wild" is from a recording of a real Fleet. */
 const notFound =

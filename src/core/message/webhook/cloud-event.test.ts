@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { sampleMessage } from "../sample-message.ts";
 import { webhookBody } from "./webhook-body.ts";
 import { sentDocument } from "../event-document.ts";
-import { sampleWebhook } from "../../../../test/samples/webhook.ts";
+import { sampleWebhook } from "../../../../test/support/samples/webhook.ts";
 import { eventTypes } from "../../notification/rule.ts";
 
 const stream = "Notification/fleet-default/deployments/chat:fleet-default/shop:";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { sampleWebhook } from "../../../../test/samples/webhook.ts";
+import { sampleWebhook } from "../../../../test/support/samples/webhook.ts";
 import { limits } from "../../limits.ts";
 import { sampleMessage } from "../sample-message.ts";
 import { webhookHeaders } from "./webhook-headers.ts";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { sampleWebhook } from "../../../../test/samples/webhook.ts";
+import { sampleWebhook } from "../../../../test/support/samples/webhook.ts";
 import { urlRenderedMax } from "./render-url.ts";
 import { sampleMessage } from "../sample-message.ts";
 import { webhookUrl } from "./webhook-url.ts";

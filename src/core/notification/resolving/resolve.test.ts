@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sampleCommitStatus } from "../../../../test/samples/commit-status.ts";
+import { sampleCommitStatus } from "../../../../test/support/samples/commit-status.ts";
 import type { Notification } from "../schema/notification.ts";
 import {
   clusterNotification,

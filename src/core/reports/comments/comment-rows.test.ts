@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sampleEntry } from "../../../../test/samples/landings.ts";
+import { sampleEntry } from "../../../../test/support/samples/landings.ts";
 import type { CommentRow } from "../../message/comment/comment-row.ts";
 import { sampleMessage } from "../../message/sample-message.ts";
 import type { Entry } from "../../pull-requests/entry.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { sampleRow } from "../../../../test/samples/comment-row.ts";
-import { sampleRule } from "../../../../test/samples/rollout.ts";
+import { sampleRow } from "../../../../test/support/samples/comment-row.ts";
+import { sampleRule } from "../../../../test/support/samples/rollout.ts";
 import type { MessageRollout } from "../../message/message.ts";
 import { sampleMessage } from "../../message/sample-message.ts";
 import { emptyLedger } from "../../pull-requests/ledger.ts";

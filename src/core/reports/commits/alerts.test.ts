@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
-import { streamPlayer } from "../../../../test/samples/stream-player.ts";
+import { sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
+import { streamPlayer } from "../../../../test/support/samples/stream-player.ts";
 import type { EventType } from "../../notification/rule.ts";
 
 /** The messages to a webhook that asks only for these events, as a commit is deployed, breaks twice, and is replaced. */

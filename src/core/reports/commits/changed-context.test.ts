@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { sampleCommitStatus } from "../../../../test/samples/commit-status.ts";
-import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
-import { streamPlayer } from "../../../../test/samples/stream-player.ts";
+import { sampleCommitStatus } from "../../../../test/support/samples/commit-status.ts";
+import { sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
+import { streamPlayer } from "../../../../test/support/samples/stream-player.ts";
 import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
 import type { Send } from "../../delivery/stream/effect.ts";
 import { writerOf } from "../../delivery/stream/cleanup-identity.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sampleRollout } from "../../../../test/samples/rollout.ts";
+import { sampleRollout } from "../../../../test/support/samples/rollout.ts";
 import type { RelationOrUnknown } from "../../git/relation.ts";
 import { withStatesInDoubt } from "../../delivery/stream/shown-states.ts";
 import { resultOf, resultsToReport } from "./commit-results.ts";

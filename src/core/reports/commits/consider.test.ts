@@ -1,9 +1,9 @@
-import { listing, withoutLandings } from "../../../../test/samples/landings.ts";
+import { listing, withoutLandings } from "../../../../test/support/samples/landings.ts";
 import { expect, test } from "vitest";
-import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
-import { step } from "../../../../test/samples/step-delivery.ts";
-import { ahead, streamPlayer } from "../../../../test/samples/stream-player.ts";
-import { sampleWebhook } from "../../../../test/samples/webhook.ts";
+import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
+import { step } from "../../../../test/support/samples/step-delivery.ts";
+import { ahead, streamPlayer } from "../../../../test/support/samples/stream-player.ts";
+import { sampleWebhook } from "../../../../test/support/samples/webhook.ts";
 import { consider } from "./consider.ts";
 import type { DeliveryDocument } from "../../delivery/stream/delivery-document.ts";
 import type { Knowledge } from "../../state/knowledge.ts";

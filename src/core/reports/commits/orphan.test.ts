@@ -1,7 +1,7 @@
-import { withoutLandings } from "../../../../test/samples/landings.ts";
+import { withoutLandings } from "../../../../test/support/samples/landings.ts";
 import { expect, test } from "vitest";
 import { sampleMessage } from "../../message/sample-message.ts";
-import { sampleRule } from "../../../../test/samples/rollout.ts";
+import { sampleRule } from "../../../../test/support/samples/rollout.ts";
 import { limits } from "../../limits.ts";
 import { orphan, sweepOrphans, orphanKeptMs } from "./orphan.ts";
 import { type DeliveryState, newDeliveryState, openStream } from "../../delivery/stream/state.ts";

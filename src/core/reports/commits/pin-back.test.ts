@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ShopStory } from "../../../../test/samples/shop-story.ts";
+import { ShopStory } from "../../../../test/support/samples/shop-story.ts";
 
 const azure = "https://dev.azure.com/acme/web/_git/shop";
 

@@ -1,7 +1,7 @@
-import { listing } from "../../../../test/samples/landings.ts";
+import { listing } from "../../../../test/support/samples/landings.ts";
 import { expect, test } from "vitest";
-import { sampleClusters, sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
-import { streamPlayer } from "../../../../test/samples/stream-player.ts";
+import { sampleClusters, sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
+import { streamPlayer } from "../../../../test/support/samples/stream-player.ts";
 import { limits } from "../../limits.ts";
 import type { Send } from "../../delivery/stream/effect.ts";
 import type { Knowledge } from "../../state/knowledge.ts";

@@ -1,7 +1,7 @@
-import { withoutLandings } from "../../../../test/samples/landings.ts";
+import { withoutLandings } from "../../../../test/support/samples/landings.ts";
 import { expect, test } from "vitest";
-import { sampleRollout } from "../../../../test/samples/rollout.ts";
-import { streamPlayer } from "../../../../test/samples/stream-player.ts";
+import { sampleRollout } from "../../../../test/support/samples/rollout.ts";
+import { streamPlayer } from "../../../../test/support/samples/stream-player.ts";
 import type { RolloutPhase } from "../../verdict/rollout.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 

@@ -1,7 +1,7 @@
-import { withoutLandings } from "../../../../test/samples/landings.ts";
+import { withoutLandings } from "../../../../test/support/samples/landings.ts";
 import { describe, expect, test } from "vitest";
-import { sampleRollout, sampleRule } from "../../../../test/samples/rollout.ts";
-import { step } from "../../../../test/samples/step-delivery.ts";
+import { sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
+import { step } from "../../../../test/support/samples/step-delivery.ts";
 import type { Message } from "../../message/message.ts";
 import { compileCondition } from "../../notification/conditions/condition.ts";
 import type { Rollout } from "../../verdict/rollout.ts";

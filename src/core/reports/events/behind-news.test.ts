@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { ShopStory } from "../../../../test/samples/shop-story.ts";
-import { errorOf } from "../../../../test/samples/fleet-errors.ts";
+import { ShopStory } from "../../../../test/support/samples/shop-story.ts";
+import { errorOf } from "../../../../test/support/samples/fleet-errors.ts";
 
 const minuteMs = 60_000;
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { sampleRule } from "../../../../test/samples/rollout.ts";
-import { step } from "../../../../test/samples/step-delivery.ts";
+import { sampleRule } from "../../../../test/support/samples/rollout.ts";
+import { step } from "../../../../test/support/samples/step-delivery.ts";
 import { sampleMessage } from "../../message/sample-message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { reportNews } from "./news.ts";

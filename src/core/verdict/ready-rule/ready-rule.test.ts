@@ -8,7 +8,7 @@ import type { AppliedSubject } from "./is-applied.ts";
 import type { ConfirmedSubject } from "./is-confirmed.ts";
 import { readyRule } from "./ready-rule.ts";
 import type { ReasonCode } from "../reasons/reason-codes.ts";
-import { errorOf } from "../../../../test/samples/fleet-errors.ts";
+import { errorOf } from "../../../../test/support/samples/fleet-errors.ts";
 
 const commit = shaOf("shop");
 const rollout = { gitRepo: "shop", commit, repo: "https://git.example.com/acme/shop", clusters: ["c0"] };

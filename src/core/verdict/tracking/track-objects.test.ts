@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { JudgedFleet } from "../../../../test/samples/judged-fleet.ts";
+import { JudgedFleet } from "../../../../test/support/samples/judged-fleet.ts";
 
 test("a cluster that was held back behind a silent one gets its full deadline when that one leaves", () => {
   const fleet = new JudgedFleet(2);

@@ -1,0 +1,16 @@
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Clock } from "../../../src/clock/clock.ts";
+import { type Credentials, loadCredentials } from "../../../src/kubernetes/credentials.ts";
+
+/** Loads the text of a kubeconfig in the way that the program does: from a file. */
+export async function credentialsOf(kubeconfig: string, clock: Clock): Promise<Credentials> {
+  const folder = await mkdtemp(join(tmpdir(), "signalman-kubeconfig-"));
+  try {
+    await writeFile(join(folder, "config"), kubeconfig);
+    return await loadCredentials(join(folder, "config"), clock);
+  } finally {
+    await rm(folder, { recursive: true });
+  }
+}
