@@ -17,7 +17,8 @@ const stories = ["test/{apps,bundles,mishaps,pull-requests,simulation,stages,tru
 /** Large sizes, sabotages, random inputs, failing requests, and the replays of a recording for one subject. Only `.ci/run` has these. */
 const slow = [
   "{src,simulator,test}/**/*.slow.test.ts",
-  "test/{faults,properties}/*.test.ts",
+  "test/faults/*.test.ts",
+  "test/modules/properties/*.test.ts",
   "test/replay/!(recordings).test.ts",
 ];
 

@@ -1,5 +1,5 @@
 import { Monorepo } from "../../test/simulation/monorepo.ts";
-import { lengthAt, receiverLimits } from "../../test/webhooks/receiver-limits.ts";
+import { lengthAt, receiverLimits } from "../../test/modules/webhooks/receiver-limits.ts";
 import { atMost, type Figure, type Measure } from "../figure.ts";
 
 const chats = ["slack", "teams", "mattermost", "discord"] as const;

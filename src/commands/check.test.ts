@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable, Writable } from "node:stream";
 import { describe, expect, test } from "vitest";
-import { badDestinations, badNotifications } from "../../test/notifications/bad-notifications.ts";
+import { badDestinations, badNotifications } from "../../test/modules/notifications/bad-notifications.ts";
 import { check } from "./check.ts";
 
 class Collected extends Writable {

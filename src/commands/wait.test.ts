@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { testStartMs } from "../../simulator/faces/github-api-under-test.ts";
-import { called, context, github, post, useGitHub } from "../../test/github/wait-under-test.ts";
+import { called, context, github, post, useGitHub } from "../../test/modules/github/wait-under-test.ts";
 import type { Clock } from "../clock/clock.ts";
 import { type Followed, followStatus } from "./wait/follow-status.ts";
 import { StatusReader } from "./wait/status-reader.ts";

@@ -4,7 +4,7 @@ import {
   type DestinationUnderTest,
   destinationUnderTest,
   neverAborted,
-} from "../../test/github/destination-under-test.ts";
+} from "../../test/modules/github/destination-under-test.ts";
 import { sampleRow } from "../../test/support/samples/comment-row.ts";
 import type { PullRequest } from "../core/git/relation.ts";
 import type { CommentRow } from "../core/message/comment/comment-row.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { attemptOf, destinationUnderTest, neverAborted } from "../../test/github/destination-under-test.ts";
-import { gitRepo, notification } from "../../test/notifications/make-notification.ts";
+import { attemptOf, destinationUnderTest, neverAborted } from "../../test/modules/github/destination-under-test.ts";
+import { gitRepo, notification } from "../../test/modules/notifications/make-notification.ts";
 import { sampleCommitStatus } from "../../test/support/samples/commit-status.ts";
 import { readAddress } from "../commands/board/address.ts";
 import { commentRows } from "../core/reports/comments/comment-rows.ts";

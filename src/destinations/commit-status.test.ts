@@ -2,7 +2,7 @@ import nock from "nock";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { sampleCommitStatus as config } from "../../test/support/samples/commit-status.ts";
 import { sampleRule } from "../../test/support/samples/rollout.ts";
-import { attemptOf, destinationUnderTest, neverAborted } from "../../test/github/destination-under-test.ts";
+import { attemptOf, destinationUnderTest, neverAborted } from "../../test/modules/github/destination-under-test.ts";
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { limits } from "../core/limits.ts";
 import type { Message } from "../core/message/message.ts";

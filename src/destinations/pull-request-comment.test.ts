@@ -7,7 +7,7 @@ import {
   neverAborted,
   testInstance,
   type DestinationUnderTest,
-} from "../../test/github/destination-under-test.ts";
+} from "../../test/modules/github/destination-under-test.ts";
 import { sampleRule } from "../../test/support/samples/rollout.ts";
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { PullRequest } from "../core/git/relation.ts";

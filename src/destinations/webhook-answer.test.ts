@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { outcomeOf, token } from "../../test/webhooks/webhook-under-test.ts";
+import { outcomeOf, token } from "../../test/modules/webhooks/webhook-under-test.ts";
 import type { HttpResponse } from "../http/request.ts";
 import { withoutSecrets } from "./without-secrets.ts";
 

@@ -1,6 +1,6 @@
 import { Webhook } from "standardwebhooks";
 import { describe, expect, test } from "vitest";
-import { outcomeOf, send, token } from "../../test/webhooks/webhook-under-test.ts";
+import { outcomeOf, send, token } from "../../test/modules/webhooks/webhook-under-test.ts";
 import type { SecretReference } from "../core/notification/rule.ts";
 import { EgressRefusedError } from "../http/egress.ts";
 import { HttpError } from "../http/http-error.ts";

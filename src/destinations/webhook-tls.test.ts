@@ -3,7 +3,7 @@ import { type HttpFaceOptions } from "../../simulator/faces/http-face.ts";
 import { startWebhookReceiver } from "../../simulator/faces/webhook-receiver.ts";
 import { type Authority, type Certified, createAuthority } from "../../simulator/world/certificates.ts";
 import { createReceiverWorld, type ReceiverWorld } from "../../simulator/world/receiver.ts";
-import { attemptWith, never, now, outcomeOf, token } from "../../test/webhooks/webhook-under-test.ts";
+import { attemptWith, never, now, outcomeOf, token } from "../../test/modules/webhooks/webhook-under-test.ts";
 import type { SecretReference } from "../core/notification/rule.ts";
 import type { WebhookConfig } from "../core/destination/kinds/webhook-config.ts";
 import { createHttpClient, type HttpClient } from "../http/client.ts";

@@ -2,7 +2,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import * as fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
-import { attemptWith, never, now, outcomeOf, send, stream, token } from "../../test/webhooks/webhook-under-test.ts";
+import { attemptWith, never, now, outcomeOf, send, stream, token } from "../../test/modules/webhooks/webhook-under-test.ts";
 import { sampleMessage } from "../core/message/sample-message.ts";
 import { createHttpClient } from "../http/client.ts";
 import { EgressRefusedError } from "../http/egress.ts";

@@ -1,7 +1,7 @@
 import { Octokit } from "@octokit/rest";
 import { expect, test } from "vitest";
 import { silentLog } from "../../simulator/faces/github-api-under-test.ts";
-import { attemptOf, destinationUnderTest, neverAborted } from "../../test/github/destination-under-test.ts";
+import { attemptOf, destinationUnderTest, neverAborted } from "../../test/modules/github/destination-under-test.ts";
 import { sampleCommitStatus as config } from "../../test/support/samples/commit-status.ts";
 import type { Message } from "../core/message/message.ts";
 import { sampleMessage } from "../core/message/sample-message.ts";

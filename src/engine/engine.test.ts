@@ -14,7 +14,7 @@ import { Engine } from "./engine.ts";
 import type { SaveAnswer } from "../ports/ports.ts";
 import { SlotMemories } from "./slot-memories.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
-import { hostThrough } from "../../test/github/host-of.ts";
+import { hostThrough } from "../../test/modules/github/host-of.ts";
 
 const unexpected = async () => {
   throw new Error("not expected in this test");

@@ -3,7 +3,7 @@ import nock from "nock";
 import { pino } from "pino";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../simulator/faces/github-api-under-test.ts";
-import { acmeShop as repository, neverAborted as signal } from "../../test/github/destination-under-test.ts";
+import { acmeShop as repository, neverAborted as signal } from "../../test/modules/github/destination-under-test.ts";
 import { pullRequestsIn } from "../core/git/landing.ts";
 import { limits } from "../core/limits.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
@@ -11,7 +11,7 @@ import type { GitHubClients } from "./github/clients.ts";
 import { NotInstalledError } from "./shared/not-installed-error.ts";
 import { GitReader } from "./git-reader.ts";
 import { silent } from "./github/new-octokit.ts";
-import { onlyGitHub } from "../../test/github/host-of.ts";
+import { onlyGitHub } from "../../test/modules/github/host-of.ts";
 
 let github: GitHubUnderTest;
 let warnings: string[] = [];

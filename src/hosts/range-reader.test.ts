@@ -1,8 +1,8 @@
 import type { Octokit } from "@octokit/rest";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../simulator/faces/github-api-under-test.ts";
-import { acmeShop as repository, neverAborted } from "../../test/github/destination-under-test.ts";
-import { onlyGitHub } from "../../test/github/host-of.ts";
+import { acmeShop as repository, neverAborted } from "../../test/modules/github/destination-under-test.ts";
+import { onlyGitHub } from "../../test/modules/github/host-of.ts";
 import { landingsIn, pathsOf } from "../../test/support/samples/landings-text.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { GitReader } from "./git-reader.ts";

@@ -3,7 +3,7 @@ import { rowOf } from "../../src/core/reports/comments/rollout-row.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { pullRequestComment } from "../../src/destinations/pull-request-comment.ts";
 import { SlotMemories } from "../../src/engine/slot-memories.ts";
-import { attemptOf, neverAborted } from "../github/destination-under-test.ts";
+import { attemptOf, neverAborted } from "../modules/github/destination-under-test.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
 /** An announcement rests on the login that a host names, and on hidden lines that it must keep as they were written. */

@@ -6,7 +6,7 @@ import { webhookBody } from "../../src/core/message/webhook/webhook-body.ts";
 import { makeWebhookConfig } from "../../src/core/notification/resolving/make-webhook-config.ts";
 import type { Damage, Origin } from "../../src/core/verdict/failures/failure-states.ts";
 import { recipe } from "../support/samples/recipe.ts";
-import { json, ThreadUnderTest } from "../webhooks/thread-under-test.ts";
+import { json, ThreadUnderTest } from "../modules/webhooks/thread-under-test.ts";
 
 const mentions = { Ada: "U1", grace: "U2", linus: "U3" };
 const remembered = { id: "1", ts: "1", channel: "C1" };

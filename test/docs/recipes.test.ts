@@ -53,7 +53,7 @@ test.each(recipes)("%s names a named installation", async (file) => {
 
 test("each recipe's messages for a failure and for the recovery", async () => {
   const told: string[] = [];
-  // The others are in recipes-one-message.test.ts and test/webhooks/status-recipes.test.ts.
+  // The others are in recipes-one-message.test.ts and test/modules/webhooks/status-recipes.test.ts.
   for (const file of recipes.filter((it) => !/one-message|issue|azure|bitbucket/.test(it))) {
     for (const event of eventsOf(file)) {
       const [first] = await rendered(file, event);

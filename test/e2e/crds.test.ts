@@ -11,11 +11,11 @@ import type { ApiAnswer } from "../contract/api-client.ts";
 import { installCrds } from "../control-plane/apply.ts";
 import { startControlPlane } from "../control-plane/start.ts";
 import type { ControlPlane } from "../control-plane/start.ts";
-import { badAccounts } from "../notifications/bad-accounts.ts";
-import { badDestinations, badNotifications } from "../notifications/bad-notifications.ts";
-import { badFollowUps, badWebhooks } from "../notifications/bad-webhooks.ts";
-import { refusedByCheckAlone } from "../notifications/refused-by-check-alone.ts";
-import { problemsOf } from "../notifications/told-of.ts";
+import { badAccounts } from "../modules/notifications/bad-accounts.ts";
+import { badDestinations, badNotifications } from "../modules/notifications/bad-notifications.ts";
+import { badFollowUps, badWebhooks } from "../modules/notifications/bad-webhooks.ts";
+import { refusedByCheckAlone } from "../modules/notifications/refused-by-check-alone.ts";
+import { problemsOf } from "../modules/notifications/told-of.ts";
 import { recipeSpec } from "../support/samples/recipe.ts";
 
 const crds = join(import.meta.dirname, "../../deploy/crds");

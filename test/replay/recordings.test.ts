@@ -8,7 +8,7 @@ import { recipeSpec } from "../support/samples/recipe.ts";
 import { recordingsFolder, runOnMs } from "./replayed.ts";
 import { StatusTables } from "./status-tables.ts";
 import { RecordedTruth } from "./recorded-truth.ts";
-import { howToAccept } from "../wording/accept.ts";
+import { howToAccept } from "../modules/wording/accept.ts";
 
 // Each recording is replayed once here. Its successes are held against what ran, and its words against texts.txt.
 // "status" is a commit status for the whole GitRepo. "by-app" is one of the README's install, if the whole GitRepo has no such

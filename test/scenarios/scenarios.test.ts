@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { playScenario } from "./player.ts";
 import { parseScenario, receivedMark } from "./scenario.ts";
-import { howToAccept } from "../wording/accept.ts";
+import { howToAccept } from "../modules/wording/accept.ts";
 
 const directory = new URL(".", import.meta.url);
 const files = readdirSync(directory).filter((name) => name.endsWith(".txt"));

@@ -11,7 +11,7 @@ import { pacedFetch, paceOf } from "../../src/hosts/github/paced-fetch.ts";
 import { silent } from "../../src/hosts/github/new-octokit.ts";
 import { settingOf } from "../scenarios/scenario-setting.ts";
 import { ScriptedFaults } from "../scenarios/scripted-faults.ts";
-import { hostThrough } from "../github/host-of.ts";
+import { hostThrough } from "../modules/github/host-of.ts";
 
 export const answerMs = 200;
 

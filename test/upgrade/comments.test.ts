@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { commentMarker } from "../../src/core/message/comment/comment-marker.ts";
 import { sampleMessage } from "../../src/core/message/sample-message.ts";
 import { pullRequestComment } from "../../src/destinations/pull-request-comment.ts";
-import { attemptOf, destinationUnderTest, neverAborted, testInstance } from "../github/destination-under-test.ts";
+import { attemptOf, destinationUnderTest, neverAborted, testInstance } from "../modules/github/destination-under-test.ts";
 import { sampleRow as row } from "../support/samples/comment-row.ts";
 
 test.each([

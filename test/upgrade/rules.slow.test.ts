@@ -10,7 +10,7 @@ import type { Rule } from "../../src/core/notification/rule.ts";
 import type { Notification } from "../../src/core/notification/schema/notification.ts";
 import { parseNotification } from "../../src/core/notification/schema/parse-notification.ts";
 import { root } from "../docs/markdown.ts";
-import { gitRepo } from "../notifications/make-notification.ts";
+import { gitRepo } from "../modules/notifications/make-notification.ts";
 
 // Random Notifications are resolved by this code, and by that of 0.4.0 from git. A shallow clone skips this.
 

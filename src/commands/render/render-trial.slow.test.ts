@@ -21,7 +21,7 @@ import { destinationIo } from "../destination-io.ts";
 import { applyStep, renderTrial } from "./render-trial.ts";
 import { sampleTrials } from "./sample-trials.ts";
 import { silenceOf, type Trial } from "./trial.ts";
-import { onlyGitHub } from "../../../test/github/host-of.ts";
+import { onlyGitHub } from "../../../test/modules/github/host-of.ts";
 
 const instance = { name: "blue", cluster: "0b6a6f8e-5f5b-4a3e-9f63-1d1f2c5a7e11", shard: "" };
 const signal = new AbortController().signal;

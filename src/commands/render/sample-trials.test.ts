@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { notification } from "../../../test/notifications/make-notification.ts";
+import { notification } from "../../../test/modules/notifications/make-notification.ts";
 import { sampleTrials } from "./sample-trials.ts";
 
 const template = (body: string) => `webhook: { url: "https://hooks.example.com", format: template, body: '${body}' }`;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Files } from "../../../simulator/world/git-repository.ts";
-import { called, github, post, useGitHub } from "../../../test/github/wait-under-test.ts";
+import { called, github, post, useGitHub } from "../../../test/modules/github/wait-under-test.ts";
 
 useGitHub();
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { notification } from "../../../test/notifications/make-notification.ts";
+import { notification } from "../../../test/modules/notifications/make-notification.ts";
 import { sampleGitRepo } from "../../../test/support/samples/rollout.ts";
 import { newCoreState } from "../state/core-state.ts";
 import { anyRepository } from "../notification/resolving/repository-policy.ts";

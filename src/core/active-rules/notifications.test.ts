@@ -3,7 +3,7 @@ import { cluster, notification as writtenNotification, shaOf } from "../../../be
 import { CorePlayer } from "../../../test/support/samples/core-player.ts";
 import { modifiedRollout, put } from "../../../test/support/samples/rollout-inputs.ts";
 import { ShopStory } from "../../../test/support/samples/shop-story.ts";
-import { gitRepo } from "../../../test/notifications/make-notification.ts";
+import { gitRepo } from "../../../test/modules/notifications/make-notification.ts";
 import { sampleRule } from "../../../test/support/samples/rollout.ts";
 import { newCoreState } from "../state/core-state.ts";
 import { openStream } from "../delivery/stream/state.ts";

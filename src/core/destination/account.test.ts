@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { clusterNotification, notification, rulesOf } from "../../../test/notifications/make-notification.ts";
+import { clusterNotification, notification, rulesOf } from "../../../test/modules/notifications/make-notification.ts";
 import { accountKey } from "./account.ts";
 
 const ghes = "https://ghes.example.com/api/v3";

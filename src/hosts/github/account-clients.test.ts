@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
-import { acmeShop as repository, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
+import { acmeShop as repository, neverAborted as signal } from "../../../test/modules/github/destination-under-test.ts";
 import { sampleSettings } from "../../../test/support/samples/settings.ts";
 import type { HostAccount } from "../../core/destination/account.ts";
 import type { SecretReference } from "../../core/notification/rule.ts";
@@ -14,7 +14,7 @@ import { hostOutcome } from "../../destinations/host-outcome.ts";
 import { GitReader } from "../git-reader.ts";
 import { startGitHub } from "./start-github.ts";
 import { gitHubFailure } from "./failure.ts";
-import { onlyGitHub } from "../../../test/github/host-of.ts";
+import { onlyGitHub } from "../../../test/modules/github/host-of.ts";
 
 /** Signalman's own GitHub, and another one. */
 let own: GitHubUnderTest;

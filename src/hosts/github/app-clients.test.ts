@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from "node:crypto";
 import { pino } from "pino";
 import { describe, expect, test, vi } from "vitest";
-import { acmeShop, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
+import { acmeShop, neverAborted as signal } from "../../../test/modules/github/destination-under-test.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
 import { AppClients } from "./app-clients.ts";

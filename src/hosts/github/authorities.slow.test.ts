@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
 import { createAuthority } from "../../../simulator/world/certificates.ts";
-import { neverAborted as signal } from "../../../test/github/destination-under-test.ts";
+import { neverAborted as signal } from "../../../test/modules/github/destination-under-test.ts";
 import { sampleSettings } from "../../../test/support/samples/settings.ts";
 import type { HostAccount } from "../../core/destination/account.ts";
 import { systemClock } from "../../clock/system-clock.ts";
@@ -18,7 +18,7 @@ import { hostOutcome } from "../../destinations/host-outcome.ts";
 import { GitReader } from "../git-reader.ts";
 import { startGitHub } from "./start-github.ts";
 import { gitHubFailure } from "./failure.ts";
-import { onlyGitHub } from "../../../test/github/host-of.ts";
+import { onlyGitHub } from "../../../test/modules/github/host-of.ts";
 
 const authority = createAuthority("the company");
 const onGhes = { host: "127.0.0.1", owner: "acme", name: "shop" } as const;

@@ -5,7 +5,7 @@ import {
   destinationUnderTest,
   neverAborted,
   type DestinationUnderTest,
-} from "../../../test/github/destination-under-test.ts";
+} from "../../../test/modules/github/destination-under-test.ts";
 import type { Outcome } from "../../core/delivery/stream/outcome.ts";
 import type { Message } from "../../core/message/message.ts";
 import { type SampleChanges, sampleMessage } from "../../core/message/sample-message.ts";

@@ -1,7 +1,7 @@
 import { pino } from "pino";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
-import { acmeShop, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
+import { acmeShop, neverAborted as signal } from "../../../test/modules/github/destination-under-test.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { AppClients } from "./app-clients.ts";
 import { createProbot } from "./create-probot.ts";

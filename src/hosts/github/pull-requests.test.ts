@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
-import { acmeShop as repository, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
-import { hostThrough } from "../../../test/github/host-of.ts";
+import { acmeShop as repository, neverAborted as signal } from "../../../test/modules/github/destination-under-test.ts";
+import { hostThrough } from "../../../test/modules/github/host-of.ts";
 
 let github: GitHubUnderTest;
 beforeEach(async () => {

@@ -1,12 +1,12 @@
 import type { Octokit } from "@octokit/rest";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest, shopParameters } from "../../../simulator/faces/github-api-under-test.ts";
-import { acmeShop as repository, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
+import { acmeShop as repository, neverAborted as signal } from "../../../test/modules/github/destination-under-test.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { paceOf, pacedFetch } from "./paced-fetch.ts";
 import { GitReader } from "../git-reader.ts";
 import { TokenClients } from "./token-clients.ts";
-import { onlyGitHub } from "../../../test/github/host-of.ts";
+import { onlyGitHub } from "../../../test/modules/github/host-of.ts";
 
 let github: GitHubUnderTest;
 let clock: VirtualClock;

@@ -4,7 +4,7 @@ import {
   destinationUnderTest,
   neverAborted,
   type DestinationUnderTest,
-} from "../../../test/github/destination-under-test.ts";
+} from "../../../test/modules/github/destination-under-test.ts";
 import { eventTypes } from "../../core/event-schema/event-types.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import { repositoryDispatch } from "./repository-dispatch.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { acmeShop, attemptOf, destinationUnderTest, neverAborted } from "../../../test/github/destination-under-test.ts";
+import { acmeShop, attemptOf, destinationUnderTest, neverAborted } from "../../../test/modules/github/destination-under-test.ts";
 import { sampleMessage } from "../../core/message/sample-message.ts";
 import { hostKinds } from "../../core/destination/kinds.ts";
 import { checkRun } from "./check-run.ts";

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest, shopParameters } from "../../../simulator/faces/github-api-under-test.ts";
-import { acmeShop as repository, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
+import { acmeShop as repository, neverAborted as signal } from "../../../test/modules/github/destination-under-test.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { GitReader } from "../git-reader.ts";
 import { gitHubHost } from "./github-host.ts";

@@ -2,7 +2,7 @@ import { createHmac } from "node:crypto";
 import { pino } from "pino";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
-import { acmeShop as repository, neverAborted as signal } from "../../../test/github/destination-under-test.ts";
+import { acmeShop as repository, neverAborted as signal } from "../../../test/modules/github/destination-under-test.ts";
 import { sampleSettings } from "../../../test/support/samples/settings.ts";
 import type { CommitNode, Repository } from "../../core/git/relation.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
@@ -12,7 +12,7 @@ import { Health } from "../../telemetry/health.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
 import { GitReader } from "../git-reader.ts";
 import { type GitHub, hooksPath, startGitHub } from "./start-github.ts";
-import { onlyGitHub } from "../../../test/github/host-of.ts";
+import { onlyGitHub } from "../../../test/modules/github/host-of.ts";
 
 let github: GitHubUnderTest;
 let server: RunningServer | null = null;

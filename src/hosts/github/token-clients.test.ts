@@ -1,6 +1,6 @@
 import nock from "nock";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { neverAborted as signal } from "../../../test/github/destination-under-test.ts";
+import { neverAborted as signal } from "../../../test/modules/github/destination-under-test.ts";
 import { TokenClients } from "./token-clients.ts";
 
 beforeEach(() => nock.disableNetConnect());

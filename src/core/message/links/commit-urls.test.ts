@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { clusterNotification, gitRepo, notification } from "../../../../test/notifications/make-notification.ts";
+import { clusterNotification, gitRepo, notification } from "../../../../test/modules/notifications/make-notification.ts";
 import { ownSite } from "../../destination/hosts/github-site.ts";
 import { resolveRules } from "../../notification/resolving/resolve.ts";
 import type { Notification } from "../../notification/schema/notification.ts";

@@ -5,7 +5,7 @@ import {
   gitRepo,
   notification,
   rulesOf,
-} from "../../../../test/notifications/make-notification.ts";
+} from "../../../../test/modules/notifications/make-notification.ts";
 import type { Rule } from "../rule.ts";
 import { repositoryPolicy } from "./repository-policy.ts";
 import { resolveRules } from "./resolve.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { clusterNotification, codesOf, notification, rulesOf } from "../../../../test/notifications/make-notification.ts";
+import { clusterNotification, codesOf, notification, rulesOf } from "../../../../test/modules/notifications/make-notification.ts";
 
 const destinations = `
 destinations:

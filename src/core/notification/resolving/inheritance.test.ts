@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { clusterNotification, gitRepo, notification } from "../../../../test/notifications/make-notification.ts";
+import { clusterNotification, gitRepo, notification } from "../../../../test/modules/notifications/make-notification.ts";
 import { webhookFieldNames } from "../schema/webhook-schema.ts";
 import { inherit } from "./inheritance.ts";
 import { repositoryPolicy } from "./repository-policy.ts";

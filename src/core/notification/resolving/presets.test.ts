@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { clusterNotification, gitRepo, notification } from "../../../../test/notifications/make-notification.ts";
+import { clusterNotification, gitRepo, notification } from "../../../../test/modules/notifications/make-notification.ts";
 import { formatProblem } from "../schema/problem.ts";
 import { repositoryPolicy } from "./repository-policy.ts";
 import { resolveRules } from "./resolve.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { anyRepository, repositoryPolicy } from "./repository-policy.ts";
 import { resolveRules } from "./resolve.ts";
-import { clusterNotification, gitRepo, notification } from "../../../../test/notifications/make-notification.ts";
+import { clusterNotification, gitRepo, notification } from "../../../../test/modules/notifications/make-notification.ts";
 
 const asked = (namespace: string, path: string) => ({ namespace, repo: `https://github.com/${path}` });
 

@@ -5,7 +5,7 @@ import {
   gitRepo,
   notification,
   rulesOf,
-} from "../../../../test/notifications/make-notification.ts";
+} from "../../../../test/modules/notifications/make-notification.ts";
 import { resolveRules } from "./resolve.ts";
 import type { Rule, WebhookConfig } from "../rule.ts";
 

@@ -7,7 +7,7 @@ import {
   gitRepo,
   notification,
   rulesOf,
-} from "../../../../test/notifications/make-notification.ts";
+} from "../../../../test/modules/notifications/make-notification.ts";
 import { resolveRules } from "./resolve.ts";
 import type { WebhookConfig } from "../rule.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { clusterNotification, gitRepo, notification } from "../../../../test/notifications/make-notification.ts";
+import { clusterNotification, gitRepo, notification } from "../../../../test/modules/notifications/make-notification.ts";
 import { resolveRules } from "./resolve.ts";
 
 const prod = "targets: [{ name: prod, match: { clusterGroup: prod } }]";

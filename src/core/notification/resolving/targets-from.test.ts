@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { clusterNotification, codesOf, notification, rulesOf } from "../../../../test/notifications/make-notification.ts";
+import { clusterNotification, codesOf, notification, rulesOf } from "../../../../test/modules/notifications/make-notification.ts";
 import type { Notification } from "../schema/notification.ts";
 
 const stages = `

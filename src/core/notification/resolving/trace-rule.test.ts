@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { clusterNotification, notification, rulesOf } from "../../../../test/notifications/make-notification.ts";
+import { clusterNotification, notification, rulesOf } from "../../../../test/modules/notifications/make-notification.ts";
 import type { Notification } from "../schema/notification.ts";
 import { formatPath } from "../schema/problem.ts";
 import { wholeDestination } from "./target-set.ts";

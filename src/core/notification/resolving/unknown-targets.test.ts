@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { clusterNotification, notification } from "../../../../test/notifications/make-notification.ts";
+import { clusterNotification, notification } from "../../../../test/modules/notifications/make-notification.ts";
 import type { NotificationIdentity } from "../rule.ts";
 import type { Notification } from "../schema/notification.ts";
 import { formatProblem } from "../schema/problem.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { badAccounts } from "../../../../test/notifications/bad-accounts.ts";
-import { toldOf } from "../../../../test/notifications/told-of.ts";
+import { badAccounts } from "../../../../test/modules/notifications/bad-accounts.ts";
+import { toldOf } from "../../../../test/modules/notifications/told-of.ts";
 
 test("Forgejo is pointed to Gitea", () => {
   expect(toldOf(badAccounts["an account without credentials"]!.replace("github", "forgejo"))).toContain(

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { badFollowUps } from "../../../../test/notifications/bad-webhooks.ts";
-import { toldOf } from "../../../../test/notifications/told-of.ts";
+import { badFollowUps } from "../../../../test/modules/notifications/bad-webhooks.ts";
+import { toldOf } from "../../../../test/modules/notifications/told-of.ts";
 
 test("the error for every bad remember and followUp says where, what was found and what to do", () => {
   const reported = Object.entries(badFollowUps).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);

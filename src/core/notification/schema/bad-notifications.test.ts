@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { badNotifications } from "../../../../test/notifications/bad-notifications.ts";
-import { toldOf } from "../../../../test/notifications/told-of.ts";
+import { badNotifications } from "../../../../test/modules/notifications/bad-notifications.ts";
+import { toldOf } from "../../../../test/modules/notifications/told-of.ts";
 
 test("the error for every bad Notification says where, what was found, what is allowed and what to do", () => {
   const reported = Object.entries(badNotifications).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { badWebhooks } from "../../../../test/notifications/bad-webhooks.ts";
-import { toldOf } from "../../../../test/notifications/told-of.ts";
+import { badWebhooks } from "../../../../test/modules/notifications/bad-webhooks.ts";
+import { toldOf } from "../../../../test/modules/notifications/told-of.ts";
 
 test("the error for every bad webhook says where, what was found, what is allowed and what to do", () => {
   const reported = Object.entries(badWebhooks).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);

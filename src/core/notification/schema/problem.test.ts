@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { toldOf } from "../../../../test/notifications/told-of.ts";
+import { toldOf } from "../../../../test/modules/notifications/told-of.ts";
 
 const head = "apiVersion: signalman.dev/v1alpha1\nkind: Notification\nmetadata: { name: x }\n";
 

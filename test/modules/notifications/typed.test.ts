@@ -1,0 +1,149 @@
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
+import { check } from "../../../src/commands/check.ts";
+import { render } from "../../../src/commands/render.ts";
+import { send } from "../../../src/commands/send.ts";
+import { resolveRules } from "../../../src/core/notification/resolving/resolve.ts";
+import { runCommand } from "../../docs/run-command.ts";
+import { type SendStage, startSendStage } from "../../support/samples/send-stage.ts";
+import { clusterNotification, gitRepo, notification } from "./make-notification.ts";
+
+// What people type into a Notification, and what they are told.
+
+const slack = "webhook: { preset: slack, urlSecretRef: { name: slack, key: url } }";
+
+/** A Notification with these lines in its only destination. The first of them is line 8. */
+function fileOf(...lines: readonly string[]): string {
+  const webhook = lines.some((it) => /^(?:webhook|github):/.test(it)) ? [] : [slack];
+  return `apiVersion: signalman.dev/v1alpha1
+kind: Notification
+metadata: { name: chat, namespace: fleet-default }
+spec:
+  timing: { settle: 5s }
+  destinations:
+    - name: chat
+${[...lines, ...webhook].map((it) => `      ${it}\n`).join("")}`;
+}
+
+async function checked(lines: readonly string[]) {
+  const { exitCode, stdout } = await runCommand(check, ["-"], fileOf(...lines));
+  return { exitCode, said: stdout.split("\n").filter(Boolean) };
+}
+
+test.each([
+  [["when: stage == “prod”"], /^-:8:22: .*“ is a curly quote. Write straight quotes/],
+  [["when: stage == ‘prod’"], /‘ is a curly quote/],
+  [['when: stage == "prod" and app.name != "legacy"'], /^-:8:29: .*Write && for "and"/],
+  [['when: app.name == "a and b" OR production'], /Write \|\| for "OR"/],
+  [["when: not production"], /Write ! for "not"/],
+  [['when: stage not in ["dev"]'], /Write !\(a in b\)/],
+  [['when: stage = "prod"'], /^-:8:19: .*Write == for "="/],
+  [['when: stage === "prod"'], /Write == for "==="/],
+  [['when: stage !== "prod"'], /Write != for "!=="/],
+  [['when: stage =~ "prod.*"'], /Write a.matches/],
+  [["when: production & endsFailure"], /Write && for "&"/],
+  [["when: !endsFailure"], /^-:8:13: YAML reads "!" as a tag.*in quotes/],
+  [['when: !(stage == "dev")'], /^-:8:13: YAML reads "!" as a tag/],
+  [["webhook:", "  preset: slack-api", "  channel: #deploys"], /^-:10:18: "#" begins a comment.*in quotes/],
+  [["webhook: { preset: slack, url: { name: slack, key: url } }"], /write urlSecretRef in place of url/],
+])("%j is refused, with the remedy", async (lines, remedy) => {
+  expect(await checked(lines)).toEqual({ exitCode: 1, said: [expect.stringMatching(remedy)] });
+});
+
+test.each([
+  [['when: harm == "Down"'], /^-:8:21: .*harm is never "Down". Did you mean "down"\? \[IdleFilter\]/],
+  [['when: type == "Failed"'], /Did you mean "GitRepoFailed", "BundleFailed" or "AppFailed"\?/],
+  [['when: rollout.phase in ["ready", "broken"]'], /never "broken". Use "deploying", "ready", "failed" or "removed"/],
+  [['when: rollout.failure.kind != "Job"'], /rollout.failure.kind is never "Job"/],
+  [['when: type == "AppDeploying"'], /false for each event of the destination: AppDeployed, /],
+  [['when: app.namespace == "payments"', "events: [GitRepoFailed]"], /never pass: GitRepoFailed. List AppFailed in events/],
+  [['when: app.name != "legacy"', "webhook: { url: https://example.com }"], /are not filtered by app: GitRepoReady, /],
+  [['when: harm == "down"', "events: [AppFailed, ClusterOffline]"], /never pass: ClusterOffline. Filter these by cluster/],
+  [['when: app.name == "shop"', "github: { commitStatus: {} }"], /never pass: .*Filter these by gitRepo/],
+  [["when: ! production"], /YAML reads "!" as a tag/],
+  [["when: !endsFailure && production"], /YAML reads "!" as a tag/],
+  [[slack.replace("preset: slack", "preset: slack, mentions: { sre: S0123456789 }")], /Write mentionGroup: "S0123456789"/],
+  [[slack.replace("preset: slack", 'preset: discord, mentions: { oncall: "1" }')], /Write mentionGroup: "1"/],
+  [
+    ["webhook: { preset: pagerduty, urlSecretRef: { name: pagerduty, key: routingKey } }"],
+    /needs auth.body.*Remove urlSecretRef/,
+  ],
+  [["webhook: { preset: pagerduty, url: https://events.eu.pagerduty.com/v2/enqueue }"], /needs auth.body/],
+])("%j stays valid, and gets a warning", async (lines, warning) => {
+  expect(await checked(lines)).toEqual({ exitCode: 0, said: [expect.stringMatching(warning)] });
+});
+
+test.each([
+  [["when: '!endsFailure' #why"]],
+  [['when: harm != "edited" && harm != ""']],
+  [['when: app.name != "legacy"', "events: [AppFailed, ClusterOffline]"]],
+  [['when: type == "ClusterOffline" || app.name == "shop"', "events: [AppFailed, ClusterOffline]"]],
+  [["when: pullRequests.exists(app, app.number > 1)", "events: [GitRepoReady]"]],
+  [["webhook: #ours", "  url: https://example.com"]],
+  [["webhook: { preset: pagerduty, url: https://relay.example.com }"]],
+])("%j gets no warning", async (lines) => {
+  expect(await checked(lines)).toEqual({ exitCode: 0, said: [] });
+});
+
+test("a stage in another letter case than its target gets a warning", async () => {
+  const file = `${fileOf('when: stage == "Prod"')}  targets: [{ name: prod, match: { clusterGroup: prod } }]\n`;
+  expect(await runCommand(check, ["-"], file)).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringContaining('Did you mean "prod"?') as string,
+  });
+});
+
+test("`render` gives the warning beside its silence", async () => {
+  const file = fileOf('when: app.namespace == "payments"', "events: [GitRepoFailed]");
+  expect((await runCommand(render, ["-", "--event=GitRepoFailed"], file)).stderr).toContain("List AppFailed in events");
+});
+
+test("in the cluster, a filter is judged by the events that it inherits, and stays in force", () => {
+  const above = clusterNotification("destinations: [{ name: chat, webhook: { url: https://example.com } }]");
+  const own = notification(`destinations: [{ name: chat, when: 'app.name == "shop"' }]`);
+  const resolution = resolveRules([above, own]);
+  expect(resolution.warnings).toMatchObject([{ notification: own.identity, problem: { code: "IdleFilter" } }]);
+  expect(resolution.rulesOf(gitRepo()).rules).toHaveLength(1);
+  const mended = clusterNotification(
+    "destinations: [{ name: chat, events: [AppFailed], webhook: { url: https://example.com } }]",
+  );
+  expect(resolveRules([mended, own]).warnings).toEqual([]);
+});
+
+describe("`send` with a URL in a Secret", () => {
+  let stage: SendStage;
+  beforeEach(async () => void (stage = await startSendStage()));
+  afterEach(() => stage.stop());
+
+  async function sent(stored: string, file = fileOf()) {
+    const data = { url: Buffer.from(stored.replace("URL", `${stage.receiverUrl}/hook`)).toString("base64") };
+    stage.objects.create(kinds.secret, { metadata: { name: "slack" }, data }, { nowMs: 0, namespace: "fleet-default" });
+    const flags = ["--event=AppFailed", "--allow-egress=127.0.0.0/8", `--kubeconfig=${stage.kubeconfig}`];
+    const { stderr } = await runCommand(send, ["-", ...flags], file);
+    return { stderr, paths: stage.receiver.accepted().map((it) => it.path) };
+  }
+
+  test.each([" URL ", "\ufeffURL\r\n", "\tURL\u00a0"])("%j is the URL", async (stored) => {
+    expect((await sent(stored)).paths).toEqual(["/hook"]);
+  });
+
+  test("quotes around it are named", async () => {
+    expect(await sent('"URL"')).toEqual({
+      paths: [],
+      stderr: expect.stringContaining("a quotation mark before its URL") as string,
+    });
+  });
+
+  test("Discord's gets wait=true, and keeps its own query", async () => {
+    const { paths } = await sent("URL?thread_id=7", fileOf(slack.replace("preset: slack", "preset: discord")));
+    expect(paths).toEqual(["/hook?thread_id=7&wait=true"]);
+  });
+
+  test("it says that a Secret in the file is not used, and does not show its value", async () => {
+    const secret =
+      "apiVersion: v1\nkind: Secret\nmetadata: { name: slack }\nstringData: { url: http://127.0.0.1:1/from-file }\n---\n";
+    const { stderr, paths } = await sent("URL", secret + fileOf());
+    expect([paths, stderr]).toEqual([["/hook"], expect.stringContaining('the Secret "slack" in the files is not used')]);
+    expect(stderr).not.toContain("from-file");
+  });
+});

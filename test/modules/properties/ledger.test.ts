@@ -1,0 +1,175 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { restoreLedger, storeLedger, storedLedger } from "../../../src/core/delivery/storage/stored-ledger.ts";
+import { type Landing, changedFileOf } from "../../../src/core/git/landing.ts";
+import { bounded, tracedEntriesMax, tracedMs } from "../../../src/core/pull-requests/bounded.ts";
+import { withCulprits } from "../../../src/core/pull-requests/failures.ts";
+import { type Ledger, emptyLedger, isGreen } from "../../../src/core/pull-requests/ledger.ts";
+import { moved } from "../../../src/core/pull-requests/move.ts";
+import { withImpacts } from "../../../src/core/pull-requests/impacts.ts";
+import { afterSuccess, whileUnderWay } from "../../../src/core/pull-requests/words.ts";
+import { brokenInvariants } from "../../support/samples/ledger-invariants.ts";
+
+// Pull requests set the same few values again and again, and Fleet jumps between their commits. The truth is in the values.
+
+type Values = readonly number[];
+
+/** Commit 0 has only zeros. Commit n merges pull request n, which changes at least one value. */
+const histories = fc
+  .array(fc.uniqueArray(fc.tuple(fc.nat(2), fc.integer({ min: 1, max: 2 })), { minLength: 1, selector: ([key]) => key }), {
+    minLength: 1,
+    maxLength: 8,
+  })
+  .map((edits) => {
+    const history: Values[] = [[0, 0, 0]];
+    for (const edit of edits) history.push(history.at(-1)!.map((value, key) => (value + (new Map(edit).get(key) ?? 0)) % 3));
+    return history;
+  });
+
+function landingOf(history: readonly Values[], number: number): Landing {
+  const [before, after] = [history[number - 1]!, history[number]!];
+  const patch = after.flatMap((value, key) =>
+    value === before[key] ? [] : [`-key${key}: ${before[key]}`, `+key${key}: ${value}`],
+  );
+  const pullRequest = { number, mergeCommit: `${number}`, headSha: "", title: "", url: "" };
+  const files = [changedFileOf({ path: "values.yaml", oldPath: "values.yaml", patch: patch.join("\n") })];
+  return { commit: `${number}`, pullRequest, files, carries: [] };
+}
+
+interface Visit {
+  readonly at: number;
+  readonly isReady: boolean;
+  readonly ms: number;
+  /** What Fleet's ids show. */
+  readonly change?: "some" | "none";
+  /** False for a status or a webhook. */
+  readonly keepsTold?: boolean;
+}
+
+/** Takes the ledger to a commit and its outcome, and through the store. */
+function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms, change = "some", keepsTold = true }: Visit) {
+  const range = (base: number, head: number) =>
+    history.flatMap((_, it) => (it > base && it <= head ? [landingOf(history, it)] : []));
+  const [from, to] = [Number(ledger.commit), { commit: `${at}`, ms, ready: 1, total: 1 }];
+  const reading = { place: () => "inside" as const, numberPrefix: "#" };
+  const arrived =
+    from === at ? ledger : moved(ledger, { to, gained: range(from, at), lost: range(at, from), isExact: true }, reading);
+  const kept = bounded(arrived, { now: ms, told: ledger.version, keepsTold });
+  const placed = withImpacts(whileUnderWay(kept, to), { commit: to.commit, change, mixedWith: [] });
+  const trouble = {
+    standingSinceMs: undefined,
+    causeCommit: undefined,
+    hasOpenChange: false,
+    onlyOf: undefined,
+    failedNames: [],
+  };
+  const judged = isReady
+    ? afterSuccess(placed, { ...to, departureFrom: (commit) => ({ from: commit, how: "rollback" }) }, "#")
+    : withCulprits(placed, [{ ...to, ...trouble }], "#");
+  const restored = restoreLedger(storedLedger.parse(JSON.parse(JSON.stringify(storeLedger(judged)))));
+  expect(restored).toEqual({ ...judged, entries: judged.entries.map((it) => ({ ...it, pullRequest: undefined })) });
+  expect(brokenInvariants(restored)).toEqual([]);
+  return restored;
+}
+
+const start: Ledger = { ...emptyLedger, commit: "0", runs: "0" };
+
+/** Whether Fleet moves forward to the commit right after pull request `number`, and that commit restores all earlier values. */
+function bringsExactRevert(history: readonly Values[], number: number, { from, at }: { from: number; at: number }): boolean {
+  return at === number + 1 && from < at && history[at]!.join() === history[number - 1]!.join();
+}
+
+type State = Ledger["entries"][number]["state"] | undefined;
+
+/** The truth about a pull request whose commit has arrived, but whose values later commits have edited. */
+interface Edited {
+  /** Each value that the pull request set is again what it was before. */
+  readonly isUndone: boolean;
+  /** The next commit is its exact revert, and has just arrived. */
+  readonly isTakenBack: boolean;
+  readonly hasRun: boolean;
+}
+
+function expectWordOfEdited(was: State, is: State, { isUndone, isTakenBack, hasRun }: Edited): void {
+  const [former, word] = [was?.word, is?.word];
+  if (isUndone && isTakenBack) expect(word).toBe("reverted");
+  else if (former === "reverted" || (isUndone && former !== "deployed")) expect(isGreen(is!) && former !== "changed").toBe(false);
+  else if (former === "failed") expect(word !== "deployed" && !isGreen(is!)).toBe(true);
+  // A change that has run was deployed, also if it returns from a rollback with later edits.
+  else if (former !== "deployed" && !(hasRun && is?.changedSince)) expect(["changed", "reverted", "unconfirmed"]).toContain(word);
+}
+
+test("after each success, every word agrees with the values that run", () => {
+  const walks = fc.array(fc.record({ place: fc.nat(), isReady: fc.boolean() }), { minLength: 1, maxLength: 8 });
+  const seen = new Set<string>();
+  const property = fc.property(histories, walks, (history, walk) => {
+    let ledger = start;
+    const ran = new Set<number>();
+    for (const [ms, { place, isReady }] of walk.entries()) {
+      const [at, before] = [place % history.length, ledger];
+      ledger = played(ledger, history, { at, isReady, ms });
+      if (!isReady) continue;
+      for (let number = 1; number < history.length; number += 1) {
+        const [was, is] = [before, ledger].map((it) => it.entries.find((entry) => entry.number === number)?.state);
+        const keys = [0, 1, 2].filter((key) => history[number]![key] !== history[number - 1]![key]);
+        const isLike = (commit: number) => keys.every((key) => history[at]![key] === history[commit]![key]);
+        seen.add(`${is?.word}`);
+        if (number <= at && isLike(number)) ran.add(number);
+        // A change whose values an older commit has too can be there without its own commit.
+        const hasTwin = history.slice(0, number).some((values) => keys.every((key) => values[key] === history[number]![key]));
+        if (hasTwin && is !== undefined && walk.some((it) => it.place % history.length < number)) continue;
+        const isTakenBack = was?.word !== "rolledBack" && bringsExactRevert(history, number, { from: Number(before.commit), at });
+        if (number > at) expect(is?.word ?? "rolledBack").toBe("rolledBack");
+        else if (isLike(number)) expect(is?.word).toBe("deployed");
+        else expectWordOfEdited(was, is, { isUndone: isLike(number - 1), isTakenBack, hasRun: ran.has(number) });
+      }
+    }
+  });
+  fc.assert(property, { numRuns: 1_500 });
+  expect([...seen].sort()).toEqual(["changed", "deployed", "reverted", "rolledBack", "unconfirmed", "undefined"]);
+});
+
+test("an undoing is noticed for 30 landings and for seven days, and a ledger stays small", () => {
+  const wordAfter = (later: number, pauseMs: number) => {
+    const history = [[0, 0], ...Array.from({ length: later + 1 }, (_, index) => [1, index]), [0, later]];
+    const last = history.length - 1;
+    const play = (it: Ledger, _: Values, at: number) =>
+      played(it, history, { at, isReady: true, ms: at >= last - 1 ? pauseMs : 0 });
+    const ledger = history.reduce(play, start);
+    expect(JSON.stringify(storeLedger(ledger)).length).toBeLessThan(9_000);
+    return ledger.entries.find((it) => it.number === 1)?.state.word;
+  };
+  const words = [
+    wordAfter(tracedEntriesMax - 1, 0),
+    wordAfter(tracedEntriesMax, 0),
+    wordAfter(2, tracedMs + 1),
+    wordAfter(150, 0),
+  ];
+  expect(words).toEqual(["reverted", "deployed", "deployed", undefined]);
+});
+
+test.each([
+  ["a revert that came with its change is rolled back by a pin between them", [0, 1, 0], 1, "rolledBack"],
+  ["a revert that came with its change is reverted by a later landing", [0, 1, 0, 1], 3, "reverted"],
+  ["a change for other targets loses nothing by a pin", [0, 1, 2], 1, "unchanged"],
+  ["a change for other targets loses nothing by its revert", [0, 1, 2, 1], 3, "unchanged"],
+])("%s", (_, values, at, word) => {
+  const history = values.map((it) => [it]);
+  const together = played(start, history, { at: 2, isReady: true, ms: 0, change: "none" });
+  const later = played(together, history, { at, isReady: true, ms: 1 });
+  expect([together, later].map((it) => it.entries[1]?.state.word)).toEqual(["unchanged", word]);
+});
+
+test("a change that ran for over seven days is still reported as rolled back, and is forgotten later", () => {
+  const history = [[0], [1]];
+  const ran = played(start, history, { at: 1, isReady: true, ms: 0 });
+  const back = played(ran, history, { at: 0, isReady: true, ms: 2 * tracedMs, keepsTold: false });
+  expect(back.entries.map((it) => it.state.word)).toEqual(["rolledBack"]);
+  expect(bounded(back, { now: 4 * tracedMs, told: back.version, keepsTold: false }).entries).toEqual([]);
+});
+
+test("entries that were cut or edited by hand are refused, and do not throw", () => {
+  const stored = storeLedger(played(start, [[0], [1]], { at: 1, isReady: true, ms: 0 })) as { entries: string };
+  const texts = [stored.entries, stored.entries.slice(0, 20), "[]"];
+  expect(texts.map((entries) => storedLedger.safeParse({ ...stored, entries }).success)).toEqual([true, false, false]);
+});

@@ -1,0 +1,104 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { alertKeyOf } from "../../../src/core/message/app-news.ts";
+import { briefOf } from "../../../src/core/message/chat/brief.ts";
+import type { Message } from "../../../src/core/message/message.ts";
+import { sampleMessage } from "../../../src/core/message/sample-message.ts";
+import { summary } from "../../../src/core/message/sentences/summary.ts";
+import { webhookBody } from "../../../src/core/message/webhook/webhook-body.ts";
+import { followUpBody } from "../../../src/core/message/webhook/webhook-follow-up.ts";
+import { presetNames } from "../../../src/core/notification/presets/presets.ts";
+import { makeWebhookConfig } from "../../../src/core/notification/resolving/make-webhook-config.ts";
+import { appEvents } from "../../../src/core/event-schema/event-types.ts";
+import { recipe } from "../../support/samples/recipe.ts";
+import { lengthAt, receiverLimits } from "./receiver-limits.ts";
+
+/** A text that often has its full length, and often consists of what grows when it is escaped. */
+function text(max: number, units = ["a", "a-", "_", "&", "<@", "😀", "語", '"', "word "]) {
+  const length = fc.oneof(fc.constant(max), fc.integer({ min: 1, max }));
+  return fc
+    .tuple(fc.constantFrom(...units), length)
+    .map(([unit, count]) => Array.from(unit.repeat(count)).slice(0, count).join(""));
+}
+
+const name = (max: number) => text(max, ["a", "a_"]);
+const logins = Array.from({ length: 12 }, (_, index) => `${index}`.padStart(39, "u"));
+/** Discord's ids have up to 20 digits. */
+const mentions = Object.fromEntries(logins.map((it, index) => [it, `${index}`.padStart(20, "9")]));
+
+const messages = fc
+  .record({
+    event: fc.constantFrom(...appEvents),
+    installation: name(40),
+    owner: name(63),
+    target: fc.oneof(fc.constant(""), name(63)),
+    // A Bundle has a name in ASCII, and a folder one of at most 255 bytes.
+    app: fc.oneof(name(20), name(253), text(63)),
+    count: fc.constantFrom(1, 3, 200, 2_000),
+    version: name(128),
+    error: text(400),
+    title: text(256),
+    authors: fc.constantFrom(0, 1, 3, 12),
+    url: fc.oneof(name(100), name(2_000)).map((it) => `https://git.example.com/${it}`),
+  })
+  .map(({ event, installation, owner, target, app, count, version, error, title, authors, url }): Message => {
+    const sample = sampleMessage(event, { installation, target });
+    const { gitRepo, commit, rollout } = sample;
+    const listed = Array.from({ length: Math.min(count, 200) }, (_, index) => ({
+      name: index + app,
+      bundle: owner,
+      namespace: owner,
+    }));
+    const named = listed.slice(0, 3).map((it) => ({ ...it, version, before: `0${version}` }));
+    const alertKey = alertKeyOf({ gitRepoNamespace: owner, gitRepoName: owner, target }, owner);
+    const failure = rollout.failure && {
+      ...rollout.failure,
+      message: error,
+      clusters: [{ cluster: owner, bundle: owner, message: error }],
+    };
+    const clusters = { ...rollout.clusters, offline: 3, offlineNames: [owner, owner, owner] };
+    return {
+      ...sample,
+      boardUrl: url,
+      gitRepo: { ...gitRepo, namespace: owner, name: owner },
+      apps: { commit, listed: named, ...(count > 3 && { more: count - 3 }) },
+      appNews: { ...sample.appNews!, alertKey, listed, count },
+      pullRequests: logins
+        .slice(0, authors)
+        .map((author) => ({ ...sample.pullRequests[0]!, title, url, author, mergedBy: author })),
+      rollout: { ...rollout, failure, clusters, workloadUrl: url },
+    };
+  });
+
+test.each(presetNames)("whatever the names, each request of %s fits its receiver", (preset) => {
+  const config = makeWebhookConfig({ ...recipe(preset).webhook, mentions, mentionGroup: "9".repeat(20) }, "");
+  const remembered = { id: "1", ts: "1", channel: "C1", number: "1" };
+  const fits = (message: Message) => {
+    const first = webhookBody(config, { message, stream: "" });
+    const later = (config.followUp?.requests ?? []).map((request) =>
+      followUpBody(config, { request, message, stream: "", remembered }),
+    );
+    for (const [path, max] of Object.entries(receiverLimits[preset])) {
+      expect(lengthAt(first.body, path), path).toBeGreaterThan(0);
+      for (const { body } of [first, ...later]) expect(lengthAt(body, path), path).toBeLessThanOrEqual(max);
+    }
+  };
+  fc.assert(fc.property(messages, fits), { numRuns: 150 });
+});
+
+function failureOf(names: readonly string[]): Message {
+  const listed = names.map((it) => ({ name: it, bundle: it, before: `1.0-${"x".repeat(60)}`, version: `1.1-${"y".repeat(60)}` }));
+  return sampleMessage("AppFailed", { target: "prod", apps: { commit: "", listed } });
+}
+
+test("the ends of long tags leave the first line before the verdict, the stage or the cause does", () => {
+  const message = failureOf(["api", "worker", "gateway"]);
+  expect(briefOf(message).headline).toBe("❌ api 1.1…, worker 1.1… and gateway 1.1… failed in prod");
+  expect(summary(message)).toMatch(/gateway 1\.1… failed in prod: .*field is immutable /);
+  expect(briefOf(failureOf(["api"])).headline).toMatch(/^❌ api 1\.0-x+… → 1\.1-y+… failed in prod$/);
+});
+
+test("the longest names still leave room for the verdict", () => {
+  const message = { ...failureOf(["a", "b", "c"].map((it) => it.repeat(63))), installation: "i".repeat(40) };
+  expect(briefOf(message).headline).toMatch(/^i{40}: ❌ a+…, b+… and c+… failed in prod$/);
+});

@@ -1,0 +1,32 @@
+import { expect, onTestFinished, test } from "vitest";
+import { type VerdictKind, verdictWords } from "../../../src/core/message/sentences/verdict-words.ts";
+import { commentLines } from "./comments.ts";
+import { messageLines } from "./messages.ts";
+import { ownStatusLines } from "./own-statuses.ts";
+
+const allTexts = () => [...commentLines(), ...messageLines(), ...ownStatusLines()].join("\n");
+const before = allTexts();
+
+/** All texts while the table has another label for this verdict. */
+function textsWith(kind: VerdictKind, label: string): string {
+  const words: { label: string } = verdictWords[kind];
+  const usual = words.label;
+  onTestFinished(() => void (words.label = usual));
+  words.label = label;
+  return allTexts();
+}
+
+test.each(Object.keys(verdictWords) as VerdictKind[])("another label for %s changes only that label", (kind) => {
+  const { label } = verdictWords[kind];
+  // A stand-in of the same length moves no cut.
+  const other = "Q".padEnd(label.length, "z");
+  const back = textsWith(kind, other).replaceAll(other, label).replaceAll(other.toLowerCase(), label.toLowerCase());
+  expect(back).toBe(before);
+});
+
+test("a row with another label keeps its first line", () => {
+  const texts = textsWith("underWay", "Rolling out");
+  expect(texts).toContain("| ⏳ Rolling out |");
+  expect(texts).toContain("### ⏳ shop 2.4.1 is on the way to prod");
+  expect(texts.toLowerCase()).not.toContain("in progress");
+});
