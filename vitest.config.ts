@@ -12,14 +12,17 @@ const withNock = [
 ];
 
 /** Whole stories under the virtual clock. They take minutes, so `npm run check` has them and `npm test` has not. */
-const stories = ["test/{apps,bundles,mishaps,pull-requests,simulation,stages,truth}/*.test.ts", "test/replay/recordings.test.ts"];
+const stories = [
+  "test/stories/{apps,bundles,mishaps,pull-requests,random-worlds,stages,replay/truth}/*.test.ts",
+  "test/stories/replay/recordings.test.ts",
+];
 
 /** Large sizes, sabotages, random inputs, failing requests, and the replays of a recording for one subject. Only `.ci/run` has these. */
 const slow = [
   "{src,simulator,test}/**/*.slow.test.ts",
-  "test/faults/*.test.ts",
+  "test/stories/failing-requests/*.test.ts",
   "test/modules/properties/*.test.ts",
-  "test/replay/!(recordings).test.ts",
+  "test/stories/replay/!(recordings).test.ts",
 ];
 
 /** Suites that need more than Node. */

@@ -1,5 +1,5 @@
 import { receivers } from "../../simulator/simulation/simulated-notification.ts";
-import { Monorepo } from "../../test/simulation/monorepo.ts";
+import { Monorepo } from "../../test/stories/random-worlds/monorepo.ts";
 import { atMost, type Figure, percentile } from "../figure.ts";
 
 const gitRepos = 4;

@@ -1,6 +1,6 @@
 import { receivers } from "../../simulator/simulation/simulated-notification.ts";
 import { atMost, type Figure, type Measure } from "../figure.ts";
-import { answerMs, Monorepo } from "../../test/simulation/monorepo.ts";
+import { answerMs, Monorepo } from "../../test/stories/random-worlds/monorepo.ts";
 
 const mergeEveryMs = 120_000;
 

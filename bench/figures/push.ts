@@ -1,4 +1,4 @@
-import { Monorepo } from "../../test/simulation/monorepo.ts";
+import { Monorepo } from "../../test/stories/random-worlds/monorepo.ts";
 import { lengthAt, receiverLimits } from "../../test/modules/webhooks/receiver-limits.ts";
 import { atMost, type Figure, type Measure } from "../figure.ts";
 

@@ -1,4 +1,4 @@
-import { bundles, startEstate } from "../../test/bundles/estate.ts";
+import { bundles, startEstate } from "../../test/stories/bundles/estate.ts";
 import { type Figure, type Measure, atMost } from "../figure.ts";
 
 const rounds = 3;

@@ -5,7 +5,7 @@ import { type Recording, readRecording } from "../../src/commands/replay/recordi
 import { recordedCommit } from "../../src/commands/replay/recorded-commits.ts";
 import { type ReplayedRequest, replayRecording } from "../../src/commands/replay/replay-recording.ts";
 import { apiVersion } from "../../src/core/notification/schema/schema.ts";
-import { relabelled } from "../replay/relabelled.ts";
+import { relabelled } from "../stories/replay/relabelled.ts";
 import { readDocuments, root, withDefault } from "./markdown.ts";
 
 export const textOf = (file: string) => readFileSync(join(root, file), "utf8");

@@ -10,8 +10,8 @@ import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { project } from "../../src/core/fleet/project.ts";
 import type { HttpRequest } from "../../src/http/request.ts";
 import { PlayedFleet, repoOf } from "../e2e/played-fleet.ts";
-import { FaultyNetwork, type KnownAnswers } from "../faults/faulty-network.ts";
-import { Reporting } from "../faults/reporting.ts";
+import { FaultyNetwork, type KnownAnswers } from "../stories/failing-requests/faulty-network.ts";
+import { Reporting } from "../stories/failing-requests/reporting.ts";
 
 const page = resolve(import.meta.dirname, "story.md");
 const at = { namespace: "fleet-default", nowMs: Date.UTC(2026, 10, 23, 12) };

@@ -1,5 +1,5 @@
 import type { ReceiverWorld } from "../../simulator/world/receiver.ts";
-import { Places } from "../scenarios/places.ts";
+import { Places } from "../stories/scenarios/places.ts";
 
 /**
  * The events that a receiver accepted at one path, in order. "2 GitRepoReady 1d0c3e2…" gives the sequence number (counted from

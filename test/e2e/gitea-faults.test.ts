@@ -1,7 +1,7 @@
 import { afterAll, beforeAll } from "vitest";
 import type { Fetch } from "../../src/http/guarded-fetch.ts";
-import { failEachRequest } from "../faults/each-request.ts";
-import type { MergedRepository } from "../faults/merged-repository.ts";
+import { failEachRequest } from "../stories/failing-requests/each-request.ts";
+import type { MergedRepository } from "../stories/failing-requests/merged-repository.ts";
 import { GiteaRepository } from "../gitea/gitea-repository.ts";
 import { RealGitea } from "../gitea/real-gitea.ts";
 import { statesOf } from "../../simulator/world/comment-table.ts";

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { RealGitea } from "../gitea/real-gitea.ts";
-import { firstFiles } from "../pull-requests/files.ts";
-import { giteaTeamHost } from "../pull-requests/gitea-team-host.ts";
-import { knownStories } from "../pull-requests/known-stories.ts";
-import { complaintLines } from "../pull-requests/play.ts";
-import { playVirtually } from "../pull-requests/play-virtually.ts";
-import { testHostTrouble } from "../pull-requests/host-trouble.ts";
+import { firstFiles } from "../stories/pull-requests/files.ts";
+import { giteaTeamHost } from "../stories/pull-requests/gitea-team-host.ts";
+import { knownStories } from "../stories/pull-requests/known-stories.ts";
+import { complaintLines } from "../stories/pull-requests/play.ts";
+import { playVirtually } from "../stories/pull-requests/play-virtually.ts";
+import { testHostTrouble } from "../stories/pull-requests/host-trouble.ts";
 
 let gitea: RealGitea;
 beforeAll(async () => {

@@ -9,9 +9,9 @@ import { oneCluster, threeStages } from "../support/samples/large-layouts.ts";
 import { sampleCommit, sampleHistory, samplePastRollout } from "../support/samples/rollout-history.ts";
 import { startChromium } from "./chromium.ts";
 import { findCrampedTexts, findPoorContrast } from "./looks.ts";
-import { release, startShop } from "../mishaps/world.ts";
-import { deploysMs } from "../stages/world.ts";
-import { apps, startOnCall } from "../apps/on-call.ts";
+import { release, startShop } from "../stories/mishaps/world.ts";
+import { deploysMs } from "../stories/stages/world.ts";
+import { apps, startOnCall } from "../stories/apps/on-call.ts";
 
 let browser: Awaited<ReturnType<typeof startChromium>>;
 let page: Page;

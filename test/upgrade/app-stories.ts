@@ -1,6 +1,6 @@
 import type { KeptHistory } from "../../src/core/history/kept-history.ts";
-import { apps, failsMs, type OnCall, shipped, startOnCall } from "../apps/on-call.ts";
-import { bundles, withoutBundle } from "../bundles/estate.ts";
+import { apps, failsMs, type OnCall, shipped, startOnCall } from "../stories/apps/on-call.ts";
+import { bundles, withoutBundle } from "../stories/bundles/estate.ts";
 import { everyCluster } from "../support/workloads/downstream.ts";
 
 const image = (app: string, name: string) => bundles({ [`apps/${app}`]: name });

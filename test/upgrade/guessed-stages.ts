@@ -3,7 +3,7 @@ import type { Files } from "../../simulator/world/git-repository.ts";
 import { keptAddresses } from "../../src/commands/run/sweep-histories.ts";
 import { historyName, shownHistory } from "../../src/core/history/kept-history.ts";
 import { failingAppsIn } from "../../src/core/reconcile/failing-apps.ts";
-import { plain, shipped } from "../apps/on-call.ts";
+import { plain, shipped } from "../stories/apps/on-call.ts";
 import { askHistory, columnsOf } from "../support/samples/ask-history.ts";
 import { readmeInstall } from "../support/samples/readme-install.ts";
 import { type Story, type World, failsMs } from "./open-alerts-world.ts";

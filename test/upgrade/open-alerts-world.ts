@@ -4,8 +4,8 @@ import { treeOfFiles, workload } from "../../simulator/world/fleet-tree-of-files
 import type { Files } from "../../simulator/world/git-repository.ts";
 import { createGitHubWorld, type GitHubRequest } from "../../simulator/world/github.ts";
 import { VirtualClock } from "../../src/clock/virtual-clock.ts";
-import { gitHubTeamHost, gitHubToken } from "../pull-requests/github-team-host.ts";
-import { VirtualStage } from "../pull-requests/virtual-stage.ts";
+import { gitHubTeamHost, gitHubToken } from "../stories/pull-requests/github-team-host.ts";
+import { VirtualStage } from "../stories/pull-requests/virtual-stage.ts";
 
 // This story has its own few lines of harness, because the files of stored/open-alerts fit only the world that they were written in.
 

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { copiedPager, shipped } from "../apps/on-call.ts";
+import { copiedPager, shipped } from "../stories/apps/on-call.ts";
 import { readmeInstall } from "../support/samples/readme-install.ts";
 import { pagingProduction, playOutages } from "./guessed-stages.ts";
 import { type LeftBehind, playBlocks, playFailures, startWorld } from "./open-alerts-world.ts";

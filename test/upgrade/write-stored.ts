@@ -12,10 +12,10 @@ import { type KeptHistory, historyName } from "../../src/core/history/kept-histo
 import { SlotMemories } from "../../src/engine/slot-memories.ts";
 import { toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 import type { HistoryStore } from "../../src/ports/ports.ts";
-import { bundles, startEstate } from "../bundles/estate.ts";
-import { furtherStories, knownStories } from "../pull-requests/known-stories.ts";
-import { playVirtually, simulatedHosts } from "../pull-requests/play-virtually.ts";
-import { besideGitea } from "../replay/beside-gitea.ts";
+import { bundles, startEstate } from "../stories/bundles/estate.ts";
+import { furtherStories, knownStories } from "../stories/pull-requests/known-stories.ts";
+import { playVirtually, simulatedHosts } from "../stories/pull-requests/play-virtually.ts";
+import { besideGitea } from "../stories/replay/beside-gitea.ts";
 import { playAppStory } from "./app-stories.ts";
 
 /**

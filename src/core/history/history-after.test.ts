@@ -14,7 +14,7 @@ import { bounded, rolloutsBytesMax, rolloutsMax } from "./bounded.ts";
 import { historyAfter } from "./history-after.ts";
 import { type KeptHistory, historyName } from "./kept-history.ts";
 
-// What a real stream says, and what becomes of it, is in test/scenarios/rollouts-*.txt.
+// What a real stream says, and what becomes of it, is in test/stories/scenarios/rollouts-*.txt.
 
 const rule = sampleRule("history");
 

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { CommitNode } from "../../../src/core/git/relation.ts";
 import { concernedBy } from "../../../src/core/message/pull-request-view.ts";
 import { sampleRule } from "../../support/samples/rollout.ts";
-import { StreamWorld } from "../../simulation/stream-world.ts";
+import { StreamWorld } from "../../stories/random-worlds/stream-world.ts";
 import { GitGraphs } from "./git-graph.ts";
 import { type RandomCommit, randomHistories } from "./random-history.ts";
 

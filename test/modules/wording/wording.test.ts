@@ -4,7 +4,7 @@ import { commentLines } from "./comments.ts";
 import { messageLines } from "./messages.ts";
 import { ownStatusLines } from "./own-statuses.ts";
 
-// These samples take a second. test/replay/texts.txt has the same sentences as real rollouts give them, and takes minutes.
+// These samples take a second. test/stories/replay/texts.txt has the same sentences as real rollouts give them, and takes minutes.
 
 test.each([
   ["comments", commentLines],

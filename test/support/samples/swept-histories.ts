@@ -1,7 +1,7 @@
 import { keptAddresses } from "../../../src/commands/run/sweep-histories.ts";
 import { historyName, shownHistory } from "../../../src/core/history/kept-history.ts";
 import type { RolloutHistory } from "../../../src/core/history/rollout-history.ts";
-import type { VirtualStage } from "../../pull-requests/virtual-stage.ts";
+import type { VirtualStage } from "../../stories/pull-requests/virtual-stage.ts";
 
 /** The histories as readers see them, once Signalman has marked those that it no longer keeps. */
 export function sweptHistories({ state, histories }: VirtualStage, now: number): readonly RolloutHistory[] {

@@ -1,0 +1,15 @@
+import { test } from "vitest";
+import { altering, expectFound } from "../random/sabotage.ts";
+import { playClusters } from "./play-clusters.ts";
+import type { TroubledFleet } from "./troubled-fleet.ts";
+
+/** Fleet then reports that no Pod serves, which has the short grace of an error. */
+function hidingPods(it: TroubledFleet): void {
+  const setPods = it.setPods.bind(it);
+  it.setPods = (app, clusters, available) => setPods(app, clusters, available === "all" ? available : "0/2", { isError: true });
+}
+
+test.each([
+  ["the pager gets no trigger", altering(/"trigger"/, '"resolve"'), /^a missing call/],
+  ["a drain looks like an outage", hidingPods, /^a needless call/],
+])("sabotage: it is found if %s", (_, sabotage, finding) => expectFound(finding, (seed) => playClusters(seed, { sabotage })));

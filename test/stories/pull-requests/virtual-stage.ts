@@ -1,0 +1,252 @@
+import { Dice } from "../../../simulator/simulation/dice.ts";
+import { SimulatedWatch } from "../../../simulator/simulation/simulated-watch.ts";
+import { WatchedObjects } from "../../../simulator/simulation/watched-objects.ts";
+import type { FleetVersion } from "../../../simulator/world/fleet-model.ts";
+import { type FleetTimings, recordedTimings } from "../../../simulator/world/fleet-timings.ts";
+import type { VirtualClock } from "../../../src/clock/virtual-clock.ts";
+import { MemoryDeliveryStore } from "../../../src/commands/replay/memory-delivery-store.ts";
+import type { DeliveryDocument } from "../../../src/core/delivery/stream/delivery-document.ts";
+import { anyRepository } from "../../../src/core/notification/resolving/repository-policy.ts";
+import { type CoreState, newCoreState } from "../../../src/core/state/core-state.ts";
+import type { WorkloadAccess } from "../../../src/core/workloads/access.ts";
+import type { DestinationIo } from "../../../src/destinations/destination.ts";
+import { Actor } from "../../../src/engine/actor.ts";
+import { Engine } from "../../../src/engine/engine.ts";
+import { SlotMemories } from "../../../src/engine/slot-memories.ts";
+import { connectHosts } from "../../../src/hosts/connect-hosts.ts";
+import { TokenClients } from "../../../src/hosts/github/token-clients.ts";
+import { GitReader } from "../../../src/hosts/git-reader.ts";
+import type { HttpRequest, HttpResponse } from "../../../src/http/request.ts";
+import { KnownVersions } from "../../../src/kubernetes/versions/bundle-versions.ts";
+import { Downstream } from "../../support/workloads/downstream.ts";
+import { Inbox } from "./inbox.ts";
+import { namespace, StagedFleet } from "./staged-fleet.ts";
+import type { TeamHost } from "./team-host.ts";
+import { KeptHistories } from "../scenarios/kept-histories.ts";
+import type { NotificationReport } from "../../../src/core/state/core-effect.ts";
+
+/** Longer than a poll, the grace period of an error and the settle time together. */
+const restMs = 300_000;
+
+/**
+ * Signalman's engine with its default timings, and its real clients for git hosts, which speak HTTP to the host on loopback. The
+ * clock stands still while a request or git runs.
+ */
+export class VirtualStage {
+  readonly fleet: StagedFleet;
+  readonly pollingIntervalMs = 15_000;
+  readonly receiverUrl = "https://receiver.example.com";
+  readonly #inbox = new Inbox();
+  /** The bodies that the receiver got, one for each `webhook-id`. */
+  readonly webhooks = this.#inbox.bodies;
+  /** The method and the path of each request to the host. */
+  readonly requested: string[] = [];
+  /** The last status of each Notification, by its name. */
+  readonly reports = new Map<string, NotificationReport>();
+  /** `--board-url`, from the next start on. */
+  boardUrl = "";
+  readonly histories = new KeptHistories();
+  /** Stands between Signalman and the host. `pass` sends the request on. */
+  front = (_request: { readonly url: URL; readonly body: string }, pass: () => Promise<Response>) => pass();
+  /** Stands between Signalman and the receiver. `take` carries the request out. */
+  receiver = (_request: HttpRequest, take: () => HttpResponse) => take();
+  /** Changes the Deliveries that a process loads at its start. */
+  loaded = (documents: readonly DeliveryDocument[]) => documents;
+  /** Turns the gauge of failing apps on, from the next `restart`. */
+  exportsApps = false;
+  readonly downstream: Downstream;
+  state!: CoreState;
+  #engine!: Engine;
+  readonly #clock: VirtualClock;
+  readonly #host: TeamHost;
+  readonly #objects: WatchedObjects;
+  readonly #watch: SimulatedWatch;
+  readonly #store = new MemoryDeliveryStore();
+  /** The last version of each, as the API server has it. */
+  readonly #notifications = new Map<string, object>();
+  #generation = 0;
+  readonly #abort = new AbortController();
+  readonly #defects: string[] = [];
+
+  constructor({
+    clock,
+    host,
+    seed,
+    workloadAccess,
+    fleetVersion,
+    fleetTimings = recordedTimings,
+  }: {
+    clock: VirtualClock;
+    host: TeamHost;
+    seed: number;
+    workloadAccess?: WorkloadAccess | undefined;
+    fleetVersion?: FleetVersion | undefined;
+    fleetTimings?: FleetTimings;
+  }) {
+    const dice = new Dice(seed);
+    const nowMs = () => clock.now();
+    const objects = new WatchedObjects(nowMs);
+    objects.projectOptions = { contentOf: new KnownVersions().of };
+    const watch = new SimulatedWatch({ clock, dice: dice.fork("watch"), cuts: { rate: 0, mostMs: 0 }, nowMs, shard: "" });
+    this.#clock = clock;
+    this.#host = host;
+    this.#objects = objects;
+    this.#watch = watch;
+    watch.deliver = (changes) => changes.forEach((change) => this.#engine.feed({ kind: "fleet", change }));
+    objects.join(watch);
+    this.fleet = new StagedFleet({
+      startMs: clock.now(),
+      objects,
+      random: dice.fork("fleet").random,
+      version: fleetVersion,
+      timings: fleetTimings,
+    });
+    this.downstream = new Downstream({ fleet: this.fleet, objects, clock, access: workloadAccess });
+    this.#start([]);
+  }
+
+  get requests(): number {
+    return this.requested.length;
+  }
+
+  stored(): Promise<readonly DeliveryDocument[]> {
+    return this.#store.load();
+  }
+
+  /** Stores Deliveries as another process would have. */
+  async store(documents: readonly DeliveryDocument[]): Promise<void> {
+    for (const document of documents) await this.#store.save(document);
+  }
+
+  /** Ends Signalman until the next `restart`. Fleet and the host go on. */
+  kill(): void {
+    this.#engine.stop();
+  }
+
+  /** Replaces Signalman with a process that knows only what is stored. */
+  async restart(passMs = restMs): Promise<void> {
+    this.#engine.stop();
+    this.#start(this.loaded(await this.#store.load()));
+    await this.pass(passMs);
+  }
+
+  /** With the namespace "", a ClusterNotification. */
+  async notify(name: string, spec: object, inNamespace = namespace): Promise<void> {
+    const generation = (this.#generation += 1);
+    const metadata = {
+      name,
+      ...(inNamespace !== "" && { namespace: inNamespace }),
+      uid: name,
+      generation,
+      creationTimestamp: new Date(this.#clock.now()).toISOString(),
+    };
+    const kind = inNamespace === "" ? "ClusterNotification" : "Notification";
+    const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec };
+    this.#notifications.set(`${inNamespace}/${name}`, object);
+    this.#engine.feed({ kind: "notification", change: { kind: "put", object } });
+    await this.pass(restMs);
+  }
+
+  async deleteNotification(name: string): Promise<void> {
+    this.#notifications.delete(`${namespace}/${name}`);
+    const notification = { kind: "Notification", namespace, name, uid: name } as const;
+    this.#engine.feed({ kind: "notification", change: { kind: "remove", notification } });
+    await this.pass(restMs);
+  }
+
+  async pass(ms: number): Promise<void> {
+    const clock = this.#clock;
+    const endMs = clock.now() + ms;
+    do {
+      clock.moveTo(Math.min(clock.nextMs(), this.fleet.nextMs, endMs));
+      this.fleet.advance(clock.now());
+      await this.#engine.idle();
+    } while (clock.now() < endMs);
+    if (this.#defects.length > 0) throw new Error(this.#defects.join("\n"));
+  }
+
+  after(ms: number, act: () => void): void {
+    this.#clock.wakeAt(this.#clock.now() + ms, () => {
+      this.fleet.advance(this.#clock.now());
+      act();
+    });
+  }
+
+  /** Lets every agent check in. Only then does Signalman know that an error has come again. */
+  async checkIn(): Promise<void> {
+    await this.pass(900_000);
+  }
+
+  async rest(): Promise<void> {
+    await this.pass(restMs);
+  }
+
+  stop(): void {
+    this.#engine.stop();
+    this.#abort.abort();
+  }
+
+  #start(documents: readonly DeliveryDocument[]): void {
+    const clock = this.#clock;
+    const isOwnHost = (name: string) => name === "github.com";
+    this.state = newCoreState({
+      shard: "",
+      repositoryPolicy: anyRepository,
+      isOwnHost,
+      canAskGitOf: isOwnHost,
+      workloadAccess: this.downstream.access,
+      exportsApps: this.exportsApps,
+      boardUrl: this.boardUrl,
+    });
+    const engine = new Engine({ state: this.state, clock, actor: this.downstream.around(this.#actor(this.#host)) });
+    this.#engine = engine;
+    engine.feed({ kind: "loaded", documents });
+    for (const object of this.#notifications.values()) engine.feed({ kind: "notification", change: { kind: "put", object } });
+    for (const change of this.#watch.begin(this.#objects.list())) engine.feed({ kind: "fleet", change });
+    engine.feed({ kind: "synced" });
+    engine.feed({ kind: "watched", span: { fromMs: clock.now(), untilMs: Infinity } });
+  }
+
+  #actor({ token, apiUrl }: TeamHost): Actor {
+    const clock = this.#clock;
+    const counted: typeof fetch = (input, init) => {
+      const url = new URL(input instanceof Request ? input.url : input);
+      this.requested.push(`${init?.method ?? "GET"} ${url.pathname}`);
+      return this.front({ url, body: typeof init?.body === "string" ? init.body : "" }, () => fetch(input, init));
+    };
+    const clients = new TokenClients({ token, baseUrl: apiUrl, fetch: counted });
+    const secret = async () => token;
+    const hostOf = connectHosts({
+      gitHubClients: async () => clients,
+      fetchTrusting: () => counted,
+      secret,
+      now: () => clock.now(),
+    });
+    const slots = new SlotMemories();
+    const http: DestinationIo["http"] = async (request) =>
+      this.receiver(request, () => {
+        this.#inbox.take(request.headers, request.body);
+        return { status: 204, headers: {}, body: "" };
+      });
+    return new Actor({
+      clock,
+      store: this.#store,
+      host: new GitReader({ hostOf, clock }),
+      io: ({ rule }) => ({
+        host: hostOf(rule.account),
+        http,
+        secret,
+        histories: this.histories.store,
+        inSlot: (slot, work) => slots.inSlot(slot, work),
+      }),
+      workloads: this.downstream.reader,
+      slots,
+      instance: { name: "", cluster: "judged", shard: "" },
+      note: (effect) => {
+        if (effect.kind === "report") this.reports.set(effect.report.notification.name, effect.report);
+        if (effect.kind === "note" && effect.note.kind === "defect") this.#defects.push(effect.note.reason);
+      },
+      signal: this.#abort.signal,
+    });
+  }
+}

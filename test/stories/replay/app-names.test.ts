@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import { appsOf } from "../../../src/core/history/questions/apps.ts";
+import { bundleAppsOf } from "../../../src/core/history/questions/bundle-apps.ts";
+import { besideGitea } from "./beside-gitea.ts";
+
+test("outside: an app keeps its name when it is the last and when its folder moves, and has no version in between", async () => {
+  const { historiesAt, requests } = await besideGitea("outside", "history");
+  const shownAt = (ms: number) =>
+    bundleAppsOf(appsOf(historiesAt(ms / 1_000)))
+      .flatMap(({ name, stages }) =>
+        stages
+          .slice(-1)
+          .map(({ history: { running, current } }) => `${name} ${(running ?? current).versions?.[0]?.version ?? "-"}`),
+      )
+      .sort()
+      .join(", ");
+  const shown = [...requests.map((it) => it.ms + 1), Infinity].map(shownAt).filter((it) => it !== "");
+  expect(shown.filter((it, index) => it !== shown[index - 1])).toMatchInlineSnapshot(`
+    [
+      "move -",
+      "cart 1.0.0, pay 1.0.0",
+      "cart 1.0.0, pay 1.1.0",
+      "cart 1.0.0, pay -",
+      "cart -, pay -",
+      "cart -, cart 1.0.0, pay 1.1.0",
+      "cart 1.0.0, pay 1.1.0",
+      "cart 1.0.0, pay -",
+    ]
+  `);
+});

@@ -1,4 +1,0 @@
-import { falseDeployedTable } from "./false-deployed.ts";
-
-/** `node test/truth/count.ts` prints the table that README.md shows. */
-process.stdout.write(`${await falseDeployedTable()}\n`);
