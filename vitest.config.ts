@@ -27,8 +27,9 @@ const slow = [
 
 /** Suites that need more than Node. */
 const withPrograms = [
-  "test/{alerts,e2e,main-job,node,package,page}/**",
-  "test/deploy/chart/**",
+  "test/{e2e,main-job,node,page}/**",
+  "test/repository/{alerts,package}/**",
+  "test/repository/deploy/chart/**",
   "test/contract/**/*.real.test.ts",
 ];
 
@@ -91,7 +92,7 @@ export default defineConfig({
       },
       {
         // The files that `npm run release` has built, used as people use them.
-        test: { name: "package", include: ["test/package/**/*.test.ts"] },
+        test: { name: "package", include: ["test/repository/package/**/*.test.ts"] },
       },
       {
         // The demo's page and the board in a real Chromium.
@@ -103,11 +104,11 @@ export default defineConfig({
       },
       {
         // deploy/chart in Helm itself.
-        test: { name: "chart", include: ["test/deploy/chart/**/*.test.ts"] },
+        test: { name: "chart", include: ["test/repository/deploy/chart/**/*.test.ts"] },
       },
       {
         // deploy/alerts.yaml in Prometheus' own promtool.
-        test: { name: "alerts", include: ["test/alerts/**/*.test.ts"] },
+        test: { name: "alerts", include: ["test/repository/alerts/**/*.test.ts"] },
       },
     ],
   },

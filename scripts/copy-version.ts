@@ -8,6 +8,6 @@ if (old === undefined) throw new Error('The old version is unknown. Run "npm ver
 
 /** The places where a version names what to install. Elsewhere, as in "0.1.0 stored this", it means that release for good. */
 const pinned = new RegExp(`(?<=signalman[:-]|\\bv|(?:[vV]ersion|[tT]ag): "?)${old.replaceAll(".", "\\.")}\\b`, "g");
-const places = ["README.md", "docs", "deploy", "test/deploy", "test/docs", "test/node"];
+const places = ["README.md", "docs", "deploy", "test/repository/deploy", "test/repository/docs", "test/node"];
 const files = execFileSync("git", ["grep", "-IlF", old, "--", ...places], { encoding: "utf8" });
 for (const file of files.trimEnd().split("\n")) writeFileSync(file, readFileSync(file, "utf8").replaceAll(pinned, version));

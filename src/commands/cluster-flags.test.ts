@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { describe, expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { runCommand } from "../../test/docs/run-command.ts";
+import { runCommand } from "../../test/repository/docs/run-command.ts";
 import { type DoctorStage, addUsualFleet, useDoctorStage } from "../../test/support/samples/doctor-stage.ts";
 import { readSettings, settingsOfRun } from "../settings/settings.ts";
 import { settingsTable } from "../settings/settings-table.ts";

@@ -6,7 +6,7 @@ import { parse, stringify } from "yaml";
 import { type KubernetesApi, startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { allKinds, kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
-import { runCommand } from "../../test/docs/run-command.ts";
+import { runCommand } from "../../test/repository/docs/run-command.ts";
 import { explain } from "./explain.ts";
 import { render } from "./render.ts";
 import { setup } from "./setup.ts";

@@ -9,7 +9,7 @@ import { type KubernetesApi, startKubernetesApi } from "../../simulator/faces/ku
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { ApiClient } from "../../test/contract/api-client.ts";
-import { runCommand } from "../../test/docs/run-command.ts";
+import { runCommand } from "../../test/repository/docs/run-command.ts";
 import { explain } from "./explain.ts";
 import { writeCheckins } from "../../test/support/samples/board.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { runCommand } from "../../test/docs/run-command.ts";
+import { runCommand } from "../../test/repository/docs/run-command.ts";
 import { eventTypes } from "../core/notification/rule.ts";
 import { render } from "./render.ts";
 

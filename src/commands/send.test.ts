@@ -2,7 +2,7 @@ import { Readable, Writable } from "node:stream";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import type { ReceiverWorld } from "../../simulator/world/receiver.ts";
-import { runCommand } from "../../test/docs/run-command.ts";
+import { runCommand } from "../../test/repository/docs/run-command.ts";
 import { type SendStage, startSendStage } from "../../test/support/samples/send-stage.ts";
 import { send } from "./send.ts";
 

@@ -4,7 +4,7 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { startControlPlane } from "../control-plane/start.ts";
 import type { ControlPlane } from "../control-plane/start.ts";
-import { helm } from "../deploy/chart/render.ts";
+import { helm } from "../repository/deploy/chart/render.ts";
 
 /** This file checks the objects. test/node checks that the Pods keep working. */
 

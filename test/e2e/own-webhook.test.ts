@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
 import type { ProductProcess } from "../../simulator/product-process.ts";
-import { readDocuments, root } from "../docs/markdown.ts";
+import { readDocuments, root } from "../repository/docs/markdown.ts";
 import { MirroredObjects } from "./mirrored-objects.ts";
 import { PlayedFleet } from "./played-fleet.ts";
 import { Stage } from "./stage.ts";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { render } from "../../src/commands/render.ts";
 import { status } from "../../src/commands/status.ts";
-import { runCommand } from "../docs/run-command.ts";
+import { runCommand } from "../repository/docs/run-command.ts";
 import { startSampleBoard } from "../support/samples/board.ts";
 import { SimulatedStage } from "./simulated-stage.ts";
 import { until } from "./until.ts";

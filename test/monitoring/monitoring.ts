@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
-import { appRulesPath } from "../deploy/alert-rules.ts";
+import { appRulesPath } from "../repository/deploy/alert-rules.ts";
 
 export interface ManagedAlert {
   readonly labels: Readonly<Record<string, string>>;

@@ -1,7 +1,7 @@
 import { parse } from "yaml";
 import type { Manifest } from "../control-plane/apply.ts";
-import { render } from "../deploy/chart/render.ts";
-import { readDocuments } from "../docs/markdown.ts";
+import { render } from "../repository/deploy/chart/render.ts";
+import { readDocuments } from "../repository/docs/markdown.ts";
 
 // What Rancher's monitoring does with Signalman's objects. The facts are those of rancher/ob-team-charts (rancher-monitoring
 // 80.9.1-rancher.19, and the README of rancher-monitoring-dashboards 0.1.3), and of prometheus-operator (pkg/alertmanager/amcfg.go).

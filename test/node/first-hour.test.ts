@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
 import { startBoard } from "../../src/commands/board/start-board.ts";
 import { readSettings } from "../../src/settings/settings.ts";
-import { readDocuments } from "../docs/markdown.ts";
+import { readDocuments } from "../repository/docs/markdown.ts";
 import { until } from "../e2e/until.ts";
 import { namespace, refusal, shell, workspace } from "./cluster.ts";
 import { backUp, restore } from "./rancher-backup.ts";

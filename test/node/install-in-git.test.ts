@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { fleetYaml } from "../deploy/fleet-yaml.ts";
-import { markedYaml } from "../docs/markdown.ts";
+import { fleetYaml } from "../repository/deploy/fleet-yaml.ts";
+import { markedYaml } from "../repository/docs/markdown.ts";
 import { until } from "../e2e/until.ts";
 import { apply, rolledOut, shell, workspace } from "./cluster.ts";
 import { Reader } from "./reader.ts";

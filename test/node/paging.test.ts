@@ -2,7 +2,7 @@ import { mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { readDocuments } from "../docs/markdown.ts";
+import { readDocuments } from "../repository/docs/markdown.ts";
 import { until } from "../e2e/until.ts";
 import { refusal, root, shell, workspace } from "./cluster.ts";
 import { Reader } from "./reader.ts";

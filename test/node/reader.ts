@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { readDocuments } from "../docs/markdown.ts";
+import { readDocuments } from "../repository/docs/markdown.ts";
 import { followManifest } from "../support/samples/browser.ts";
 import { commandMs, root } from "./cluster.ts";
 

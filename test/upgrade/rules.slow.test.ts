@@ -9,7 +9,7 @@ import { type Resolution, resolveRules } from "../../src/core/notification/resol
 import type { Rule } from "../../src/core/notification/rule.ts";
 import type { Notification } from "../../src/core/notification/schema/notification.ts";
 import { parseNotification } from "../../src/core/notification/schema/parse-notification.ts";
-import { root } from "../docs/markdown.ts";
+import { root } from "../repository/docs/markdown.ts";
 import { gitRepo } from "../modules/notifications/make-notification.ts";
 
 // Random Notifications are resolved by this code, and by that of 0.4.0 from git. A shallow clone skips this.

@@ -1,4 +1,4 @@
-# Signalman's alerts, as a plain Prometheus rule file. test/alerts/ checks with promtool when each alert fires and when not.
+# Signalman's alerts, as a plain Prometheus rule file. test/repository/alerts/ checks with promtool when each alert fires and when not.
 groups:
   - name: signalman
     rules:

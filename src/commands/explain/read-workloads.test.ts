@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { type DemoWorld, demoNames, startDemoWorld } from "../../../simulator/demo-world.ts";
 import { type DownstreamApi, downstreamToken, startDownstreamApi } from "../../../simulator/faces/downstream-api.ts";
 import { workload } from "../../../simulator/world/fleet-tree-of-files.ts";
-import { runCommand } from "../../../test/docs/run-command.ts";
+import { runCommand } from "../../../test/repository/docs/run-command.ts";
 import { rancherIdLabel } from "../../core/workloads/access.ts";
 import { explain } from "../explain.ts";
 

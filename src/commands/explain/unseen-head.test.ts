@@ -9,7 +9,7 @@ import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/
 import { type KubernetesApi, startKubernetesApi } from "../../../simulator/faces/kubernetes-api.ts";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../../simulator/world/kubernetes-objects.ts";
-import { runCommand } from "../../../test/docs/run-command.ts";
+import { runCommand } from "../../../test/repository/docs/run-command.ts";
 import { explain } from "../explain.ts";
 import { holdDeadlines } from "../../../test/hold-deadlines.ts";
 import type { VirtualClock } from "../../clock/virtual-clock.ts";

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { startWebhookReceiver } from "../../../simulator/faces/webhook-receiver.ts";
 import { createReceiverWorld, type ReceiverWorld } from "../../../simulator/world/receiver.ts";
-import { runCommand } from "../../../test/docs/run-command.ts";
+import { runCommand } from "../../../test/repository/docs/run-command.ts";
 import { recipe } from "../../../test/support/samples/recipe.ts";
 import { check } from "../check.ts";
 import { render } from "../render.ts";

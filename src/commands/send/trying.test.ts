@@ -3,7 +3,7 @@ import { bundle, bundleDeployment, shaOf } from "../../../bench/rollout-objects.
 import { create, createRollouts } from "../../../bench/write-objects.ts";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { ApiClient } from "../../../test/contract/api-client.ts";
-import { runCommand } from "../../../test/docs/run-command.ts";
+import { runCommand } from "../../../test/repository/docs/run-command.ts";
 import { type SendStage, startSendStage } from "../../../test/support/samples/send-stage.ts";
 import { recipe } from "../../../test/support/samples/recipe.ts";
 import { presetNames } from "../../core/notification/presets/presets.ts";

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from "vitest";
 import { startWebhookReceiver } from "../../../simulator/faces/webhook-receiver.ts";
 import { createReceiverWorld } from "../../../simulator/world/receiver.ts";
-import { runCommand } from "../../../test/docs/run-command.ts";
+import { runCommand } from "../../../test/repository/docs/run-command.ts";
 import { type DoctorStage, useDoctorStage } from "../../../test/support/samples/doctor-stage.ts";
 import { send } from "../send.ts";
 

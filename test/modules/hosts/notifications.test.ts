@@ -6,7 +6,7 @@ import { storedAccount } from "../../../src/core/destination/account.ts";
 import { parseRepository } from "../../../src/core/git/parse-repository.ts";
 import { repositoryPolicy } from "../../../src/core/notification/resolving/repository-policy.ts";
 import { parseRepositoryGrant } from "../../../src/settings/setting-values.ts";
-import { runCommand } from "../../docs/run-command.ts";
+import { runCommand } from "../../repository/docs/run-command.ts";
 import { clusterNotification, codesOf, notification, rulesOf } from "../notifications/make-notification.ts";
 
 const account = "apiUrl: https://git.example.com, auth: { tokenSecretRef: { name: git, key: token } }";

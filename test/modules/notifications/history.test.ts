@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { runCommand } from "../../docs/run-command.ts";
+import { runCommand } from "../../repository/docs/run-command.ts";
 import { toldOf } from "./told-of.ts";
 import { check } from "../../../src/commands/check.ts";
 import { render } from "../../../src/commands/render.ts";

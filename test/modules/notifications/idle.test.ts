@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { check } from "../../../src/commands/check.ts";
 import { presets } from "../../../src/core/notification/presets/presets.ts";
-import { runCommand } from "../../docs/run-command.ts";
+import { runCommand } from "../../repository/docs/run-command.ts";
 
 // Filters and templates that are valid, but cannot do what was meant.
 

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { check } from "../../../src/commands/check.ts";
 import { render } from "../../../src/commands/render.ts";
 import { replay } from "../../../src/commands/replay.ts";
-import { runCommand } from "../../docs/run-command.ts";
+import { runCommand } from "../../repository/docs/run-command.ts";
 
 // Overrides as people write them, through the commands.
 

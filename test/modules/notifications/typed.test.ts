@@ -4,7 +4,7 @@ import { check } from "../../../src/commands/check.ts";
 import { render } from "../../../src/commands/render.ts";
 import { send } from "../../../src/commands/send.ts";
 import { resolveRules } from "../../../src/core/notification/resolving/resolve.ts";
-import { runCommand } from "../../docs/run-command.ts";
+import { runCommand } from "../../repository/docs/run-command.ts";
 import { type SendStage, startSendStage } from "../../support/samples/send-stage.ts";
 import { clusterNotification, gitRepo, notification } from "./make-notification.ts";
 

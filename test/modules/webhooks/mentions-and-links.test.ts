@@ -11,7 +11,7 @@ import { makeWebhookConfig } from "../../../src/core/notification/resolving/make
 import { mergeWebhook } from "../../../src/core/notification/resolving/merge-webhook.ts";
 import { resolveRules } from "../../../src/core/notification/resolving/resolve.ts";
 import type { WrittenWebhook } from "../../../src/core/notification/schema/webhook-schema.ts";
-import { runCommand } from "../../docs/run-command.ts";
+import { runCommand } from "../../repository/docs/run-command.ts";
 import { gitRepo, notification } from "../notifications/make-notification.ts";
 import { recipe } from "../../support/samples/recipe.ts";
 

@@ -12,8 +12,8 @@ import { resolveRules } from "../../../src/core/notification/resolving/resolve.t
 import type { Rule, WebhookConfig } from "../../../src/core/notification/rule.ts";
 import { appEvents } from "../../../src/core/event-schema/event-types.ts";
 import { version } from "../../../src/telemetry/version.ts";
-import { root } from "../../docs/markdown.ts";
-import { runCommand } from "../../docs/run-command.ts";
+import { root } from "../../repository/docs/markdown.ts";
+import { runCommand } from "../../repository/docs/run-command.ts";
 import { gitRepo, notification } from "../notifications/make-notification.ts";
 import { copiedSpec, type RecipeSpec, recipeSpec } from "../../support/samples/recipe.ts";
 

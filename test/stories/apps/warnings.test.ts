@@ -5,7 +5,7 @@ import { downstreamObjects } from "../../../simulator/world/downstream-objects.t
 import { app, plain } from "../bundles/pod-estate.ts";
 import { everyCluster } from "../../support/workloads/downstream.ts";
 import { copied, failsMs, type OnCall, shipped, startOnCall } from "./on-call.ts";
-import { root } from "../../docs/markdown.ts";
+import { root } from "../../repository/docs/markdown.ts";
 
 const one = app("cart", "acme/cart:1.0.0");
 const several = { ...one, ...app("wiki", "acme/wiki:1.0.0") };

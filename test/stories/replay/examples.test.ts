@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { replay } from "../../../src/commands/replay.ts";
 import type { ReplayedRequest } from "../../../src/commands/replay/replay-recording.ts";
-import { examples, type Played, playBesideInstall, textOf } from "../../docs/beside-install.ts";
-import { runCommand } from "../../docs/run-command.ts";
+import { examples, type Played, playBesideInstall, textOf } from "../../repository/docs/beside-install.ts";
+import { runCommand } from "../../repository/docs/run-command.ts";
 
 interface Body {
   readonly body?: string;

@@ -9,7 +9,7 @@ import { type KubernetesKind, allKinds, kinds } from "../../../simulator/world/k
 import { KubernetesObjects } from "../../../simulator/world/kubernetes-objects.ts";
 import { doctor } from "../../../src/commands/doctor.ts";
 import type { Finding } from "../../../src/commands/doctor/finding.ts";
-import { type Ran, runCommand } from "../../docs/run-command.ts";
+import { type Ran, runCommand } from "../../repository/docs/run-command.ts";
 import { readmeInstall } from "./readme-install.ts";
 
 type Written = {

@@ -8,7 +8,7 @@ import { KubernetesObjects } from "../../../simulator/world/kubernetes-objects.t
 import { systemClock } from "../../../src/clock/system-clock.ts";
 import type { Command } from "../../../src/commands/invocation.ts";
 import type { RolloutHistory } from "../../../src/core/history/rollout-history.ts";
-import { runCommand } from "../../docs/run-command.ts";
+import { runCommand } from "../../repository/docs/run-command.ts";
 import { sampleHistoryObject } from "./rollout-history.ts";
 import { stagedNowMs } from "./staged-histories.ts";
 import { holdDeadlines } from "../../hold-deadlines.ts";

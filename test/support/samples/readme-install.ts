@@ -16,7 +16,7 @@ const chartFile = (name: string): unknown =>
 
 /**
  * The ClusterNotification of the README's `helm` command, which sets `recommended=byApp`. It is made from the chart's values,
- * because most tests have no Helm. test/deploy/chart/recommended.test.ts compares it with what Helm renders.
+ * because most tests have no Helm. test/repository/deploy/chart/recommended.test.ts compares it with what Helm renders.
  */
 export function readmeInstall() {
   const { name, spec } = (

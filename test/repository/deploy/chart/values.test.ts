@@ -1,0 +1,292 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
+import { readSettings } from "../../../../src/settings/settings.ts";
+import { samplePrivateKey } from "../../../support/samples/private-key.ts";
+import { podsOf, refusal, render, variablesOf } from "./render.ts";
+
+const chart = join(import.meta.dirname, "../../../../deploy/chart");
+const byDefault = render();
+
+describe("what is installed", () => {
+  test("by default: one Deployment, with its roles and CRDs, and no Ingress", () => {
+    expect([...byDefault.keys()].toSorted()).toEqual([
+      "ClusterRole signalman",
+      "ClusterRole signalman-editor",
+      "ClusterRole signalman-secrets",
+      "ClusterRole signalman-viewer",
+      "ClusterRoleBinding signalman",
+      "ClusterRoleBinding signalman-secrets",
+      "CustomResourceDefinition clusternotifications.signalman.dev",
+      "CustomResourceDefinition deliveries.signalman.dev",
+      "CustomResourceDefinition notifications.signalman.dev",
+      "CustomResourceDefinition rollouthistories.signalman.dev",
+      "Deployment signalman",
+      "PodDisruptionBudget signalman",
+      "Role signalman",
+      "Role signalman-lease-reader",
+      "RoleBinding signalman",
+      "RoleBinding signalman-lease-reader",
+      "Service signalman",
+      "ServiceAccount signalman",
+    ]);
+    expect(podsOf(byDefault).containers[0].args).toEqual(["run", "--no-app"]);
+  });
+
+  test("the Lease of each shard may be read, by the groups that are named", () => {
+    const objects = render({ set: ["shards={eu}", "leaseReaderGroups={developers}"] });
+    expect(objects.get("Role signalman-lease-reader")?.["rules"]).toEqual([
+      {
+        apiGroups: ["coordination.k8s.io"],
+        resources: ["leases"],
+        resourceNames: ["signalman", "signalman-shard-eu"],
+        verbs: ["get"],
+      },
+    ]);
+    expect(objects.get("RoleBinding signalman-lease-reader")?.["subjects"]).toMatchObject([
+      { kind: "Group", name: "developers" },
+    ]);
+    expect(render({ set: ["leaseReaderGroups=null"] }).has("RoleBinding signalman-lease-reader")).toBe(false);
+  });
+
+  test("the CRDs outlive the release", () => {
+    const kinds = [...byDefault.values()].filter(({ kind }) => kind === "CustomResourceDefinition");
+    const policies = kinds.map(({ metadata }) => (metadata as { annotations?: object }).annotations);
+    expect(policies).toEqual(kinds.map(() => ({ "helm.sh/resource-policy": "keep" })));
+  });
+
+  const added: readonly (readonly [string, readonly string[], readonly string[]])[] = [
+    ["a public URL", ["publicUrl=https://hooks.example.com"], ["Ingress signalman"]],
+    ["a public URL without an Ingress", ["publicUrl=https://hooks.example.com", "ingress.enabled=false"], []],
+    ["shards", ["shards={eu}"], ["Deployment signalman-shard-eu", "PodDisruptionBudget signalman-shard-eu"]],
+    ["a network policy", ["networkPolicy.enabled=true"], ["NetworkPolicy signalman"]],
+    ["monitoring", ["podMonitor.enabled=true", "alerts.enabled=true"], ["PodMonitor signalman", "PrometheusRule signalman"]],
+    [
+      "alerts of apps",
+      ["appAlerts.enabled=true"],
+      ["PodMonitor signalman", "PrometheusRule signalman", "PrometheusRule signalman-apps"],
+    ],
+    ["a first Notification", ["clusterNotification.enabled=true"], ["ClusterNotification deployments"]],
+    [
+      "Secrets of two namespaces",
+      ["secrets.namespaces={team-a,team-b}"],
+      [
+        "Role team-a/signalman-secrets",
+        "Role team-b/signalman-secrets",
+        "RoleBinding team-a/signalman-secrets",
+        "RoleBinding team-b/signalman-secrets",
+      ],
+    ],
+  ];
+
+  test.each(added)("%s", (_name, set, expected) => {
+    expect([...render({ set }).keys()].filter((it) => !byDefault.has(it)).toSorted()).toEqual(expected);
+  });
+
+  test("no cluster-wide access to Secrets if the list of namespaces has names or is empty", () => {
+    for (const namespaces of ["{team-a}", "null"]) {
+      const objects = render({ set: [`secrets.namespaces=${namespaces}`] });
+      expect([...objects.keys()]).not.toContain("ClusterRole signalman-secrets");
+    }
+  });
+
+  test("a release in another namespace puts all its objects there", () => {
+    const objects = render({ namespace: "platform", set: ["publicUrl=https://hooks.example.com"] });
+    const namespaces = [...objects.values()].map(({ metadata }) => metadata.namespace);
+    expect(new Set(namespaces)).toEqual(new Set([undefined, "platform"]));
+    expect(JSON.stringify([...objects.values()])).not.toContain('"namespace":"signalman"');
+  });
+});
+
+describe("the settings of `run`", () => {
+  test("a label on Secrets is required only on request", () => {
+    const isRequired = (set: readonly string[]) =>
+      JSON.stringify([...render({ set }).values()]).includes("--require-secret-label");
+    expect([isRequired([]), isRequired(["secrets.requireLabel=true"])]).toEqual([false, true]);
+  });
+
+  test("name the failing apps only if the operator asks for their alerts", () => {
+    const namesApps = (set: string[]) => podsOf(render({ set })).containers[0].args.includes("--app-metrics");
+    expect([[], ["alerts.enabled=true", "recommended=byApp"], ["appAlerts.enabled=true"]].map(namesApps)).toEqual([
+      false,
+      false,
+      true,
+    ]);
+  });
+
+  test("come from the chart's values", () => {
+    const pods = podsOf(
+      render({
+        set: [
+          "name=eu",
+          "logLevel=debug",
+          "repositoryPolicy={team-a=acme/shop,team-*=acme/*:comments}",
+          "egress.strict=true",
+          "egress.allow={10.0.0.0/8,hooks.example.com}",
+          "proxy.https=http://proxy.example.com:3128",
+          "proxy.exclude={10.0.0.0/8,.example.com}",
+          "env.AGENT_CHECKIN_INTERVAL=1h",
+        ],
+      }),
+    );
+    const { args } = pods.containers[0];
+    const read = readSettings("run", { args: args.slice(1), env: variablesOf(pods) });
+    if (read.kind === "refused") {
+      // Code generation from strings is not under test here.
+      expect(read.problems.filter(({ code }) => code !== "UnsafeRuntime")).toEqual([]);
+    }
+    expect(args).toEqual(["run", "--no-app", "--strict-egress", "--allow-egress=10.0.0.0/8", "--allow-egress=hooks.example.com"]);
+    expect(variablesOf(pods)).toMatchObject({
+      AGENT_CHECKIN_INTERVAL: "1h",
+      HTTPS_PROXY: "http://proxy.example.com:3128",
+      LOG_LEVEL: "debug",
+      NO_PROXY: "10.0.0.0/8,.example.com",
+      REPOSITORY_POLICY: "team-a=acme/shop,team-*=acme/*:comments",
+      SIGNALMAN_NAME: "eu",
+    });
+  });
+
+  test("come from the App's Secret, if there is one", () => {
+    const pods = podsOf(render({ set: ["github.secretName=app"] }));
+    expect(pods.containers[0].envFrom).toEqual([{ secretRef: { name: "app", optional: true } }]);
+    // The mount lets Signalman detect a changed Secret.
+    expect(pods["volumes"]).toEqual([{ name: "github", secret: { secretName: "app", optional: true } }]);
+    expect(pods.containers[0].volumeMounts).toMatchObject([{ mountPath: variablesOf(pods)["RESTART_ON"] }]);
+    const none = podsOf(render({ set: ["github.enabled=false"] }));
+    expect([none.containers[0].envFrom, none["volumes"]]).toEqual([undefined, undefined]);
+    expect(none.containers[0].args).toEqual(["run", "--no-app"]);
+  });
+
+  test("with a public URL it answers GitHub's webhooks, and a shard does not", () => {
+    const objects = render({ set: ["publicUrl=https://hooks.example.com", "shards={eu}"] });
+    const { args } = podsOf(objects).containers[0];
+    expect(args).toEqual(["run"]);
+    const env = { ...variablesOf(podsOf(objects)), APP_ID: "1", PRIVATE_KEY: samplePrivateKey, WEBHOOK_SECRET: "x" };
+    const read = readSettings("run", { args: args.slice(1), env });
+    expect(read.kind === "refused" ? read.problems.filter(({ code }) => code !== "UnsafeRuntime") : []).toEqual([]);
+    const shard = podsOf(objects, "signalman-shard-eu");
+    expect(shard.containers[0].args).toEqual(["run", "--no-app"]);
+    expect(variablesOf(shard)).toMatchObject({ SIGNALMAN_SHARD_ID: "eu" });
+  });
+
+  test("certificate authorities of a ConfigMap", () => {
+    const pods = podsOf(render({ set: ["certificateAuthorities.configMapName=company", "certificateAuthorities.key=root.pem"] }));
+    expect(variablesOf(pods)).toMatchObject({ NODE_EXTRA_CA_CERTS: "/etc/signalman/authorities/root.pem" });
+    expect(pods.containers[0].volumeMounts).toContainEqual({
+      name: "authorities",
+      mountPath: "/etc/signalman/authorities",
+      readOnly: true,
+    });
+    expect(pods["volumes"]).toContainEqual({ name: "authorities", configMap: { name: "company" } });
+  });
+});
+
+test("clusterNotification.unchanged applies to the destinations that do not set it, and only on request", () => {
+  const flags = ['--set-json=clusterNotification.spec.destinations=[{"name":"a"},{"name":"b","unchanged":"report"}]'];
+  const specWith = (...set: string[]) =>
+    render({ flags, set: ["clusterNotification.enabled=true", ...set] }).get("ClusterNotification deployments")?.["spec"];
+  const own = { name: "b", unchanged: "report" };
+  expect(specWith()).toEqual({ destinations: [{ name: "a" }, own] });
+  expect(specWith("clusterNotification.unchanged=skip")).toEqual({ destinations: [{ name: "a", unchanged: "skip" }, own] });
+});
+
+test("clusterNotification.announceFailures applies to the comments that do not set it, and only on request", () => {
+  const silent = { name: "a", github: { pullRequestComment: { announceFailures: false } } };
+  const others = [silent, { name: "b", github: { commitStatus: {} } }, { name: "c", webhook: { url: "https://example.com" } }];
+  const comments = (pullRequestComment: object) =>
+    ["github", "gitea", "gitlab"].map((host) => ({ name: host, [host]: { pullRequestComment } }));
+  const flags = [`--set-json=clusterNotification.spec.destinations=${JSON.stringify([...others, ...comments({})])}`];
+  const specWith = (...set: string[]) =>
+    render({ flags, set: ["clusterNotification.enabled=true", ...set] }).get("ClusterNotification deployments")?.["spec"];
+  expect(specWith()).toEqual({ destinations: [...others, ...comments({})] });
+  expect(specWith("clusterNotification.announceFailures=true")).toEqual({
+    destinations: [...others, ...comments({ announceFailures: true })],
+  });
+});
+
+test("clusterNotification.history adds one history, which gets no `unchanged`", () => {
+  const set = ["enabled=true", "history=true", "unchanged=skip"].map((it) => `clusterNotification.${it}`);
+  const destinationsWith = (given: object[]) => {
+    const flags = [`--set-json=clusterNotification.spec.destinations=${JSON.stringify(given)}`];
+    return render({ flags, set }).get("ClusterNotification deployments")?.["spec"];
+  };
+  const status = { name: "a", github: { commitStatus: {} } };
+  expect(destinationsWith([status])).toEqual({
+    destinations: [
+      { ...status, unchanged: "skip" },
+      { name: "history", history: {} },
+    ],
+    helmOps: {},
+  });
+  const own = [
+    { name: "own", history: {} },
+    { name: "chat", unchanged: "report", webhook: { url: "https://chat.example.com" } },
+  ];
+  expect(destinationsWith(own)).toEqual({ destinations: own });
+});
+
+test("each shard's Deployment has its own selector", () => {
+  const objects = render({ set: ["shards={eu,us}"] });
+  const selectors = [...objects.values()]
+    .filter(({ kind }) => kind === "Deployment")
+    .map(({ spec }) => (spec as { selector: { matchLabels: object } }).selector.matchLabels);
+  // The first selector is in a released version, and selectors are immutable.
+  expect(selectors).toEqual([
+    { "app.kubernetes.io/name": "signalman" },
+    { "app.kubernetes.io/name": "signalman-shard", "signalman.dev/shard": "eu" },
+    { "app.kubernetes.io/name": "signalman-shard", "signalman.dev/shard": "us" },
+  ]);
+});
+
+describe("invalid values are refused with a remedy", () => {
+  const refused: readonly (readonly [string, readonly string[], RegExp])[] = [
+    ["a misspelt value", ["imgae.tag=1"], /imgae.* not allowed/],
+    ["a misspelt nested value", ["github.secretname=app"], /github.*secretname.* not allowed/],
+    ["root as the user", ["podSecurityContext.runAsUser=0"], /runAsUser.* 1/],
+    ["a wrong type", ["replicas=two"], /replicas.*integer/],
+    ["a variable that the chart needs itself", ["env.PORT=1"], /env.PORT cannot be changed/],
+    ["an invalid policy", ["repositoryPolicy={acme/shop}"], /repositoryPolicy.0.*does not match/i],
+    ["webhooks without an App", ["publicUrl=https://a.example.com", "github.enabled=false"], /Leave one of them out\./],
+    ["an Ingress without publicUrl", ["ingress.className=nginx"], /Set publicUrl to where GitHub reaches Signalman/],
+    ["a path that an Ingress keeps", ["publicUrl=https://a.example.com/hooks"], /or set ingress.enabled=false/],
+    ["all namespaces and some", ["secrets.namespaces={*,team-a}"], /Write "\*" alone/],
+    ["two other hosts", ["gitea.apiUrl=https://a.example.com", "gitlab.apiUrl=https://b.example.com"], /Keep one, and write/],
+    ["webhooks from Gitea", ["gitea.apiUrl=https://a.example.com", "publicUrl=https://b.example.com"], /Leave publicUrl out/],
+    ["a server without a scheme", ["gitlab.apiUrl=gitlab.com"], /gitlab.apiUrl.*does not match/i],
+    ["a status with GitHub off", ["clusterNotification.enabled=true", "github.enabled=false"], /or give it github\.auth/],
+  ];
+
+  test.each(refused)("%s", (_name, set, remedy) => {
+    expect(refusal({ set })).toMatch(remedy);
+  });
+
+  test("an old Kubernetes", () => {
+    expect(refusal({ flags: ["--kube-version=1.29.9"] })).toContain("chart requires kubeVersion: >= 1.30.0-0");
+  });
+});
+
+test("values.yaml has every value that the schema knows, and explains it", () => {
+  const text = readFileSync(join(chart, "values.yaml"), "utf8");
+  const schema = JSON.parse(readFileSync(join(chart, "values.schema.json"), "utf8")) as Schema;
+  expect(namesOf(schema)).toEqual(valuesOf(parse(text) as object, schema));
+});
+
+interface Schema {
+  readonly properties?: Readonly<Record<string, Schema>>;
+}
+
+/** `image.tag` for each value that a schema knows. */
+function namesOf({ properties = {} }: Schema, path = ""): readonly string[] {
+  return Object.entries(properties).flatMap(([name, schema]) => {
+    return schema.properties === undefined ? [`${path}${name}`] : namesOf(schema, `${path}${name}.`);
+  });
+}
+
+/** The same for values, as deep as the schema goes. */
+function valuesOf(values: object, { properties = {} }: Schema, path = ""): readonly string[] {
+  return Object.entries(values).flatMap(([name, value]) => {
+    const schema = properties[name];
+    return schema?.properties === undefined ? [`${path}${name}`] : valuesOf(value as object, schema, `${path}${name}.`);
+  });
+}

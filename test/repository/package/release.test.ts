@@ -1,0 +1,110 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { parse } from "yaml";
+import manifest from "../../../package.json" with { type: "json" };
+import { findHelm } from "../../../scripts/generate/helm.ts";
+import { exampleWorkflows } from "./example-workflows.ts";
+import { emptyFolder, released } from "./files.ts";
+import { root, type, typeWell } from "./terminal.ts";
+
+const { version } = manifest;
+const inRoot = { folder: root };
+
+async function clone(): Promise<{ folder: string }> {
+  const folder = emptyFolder();
+  await typeWell(["git", "clone", "--no-tags", "-c", "user.name=Test", "-c", "user.email=test@example.com", root, "."], {
+    folder,
+  });
+  return { folder };
+}
+
+/** The commands of a step of the job that publishes a release. */
+function publishingStep(name: string): string {
+  const { jobs } = parse(readFileSync(join(root, ".github/workflows/release.yaml"), "utf8")) as {
+    jobs: { publish: { steps: { name?: string; run: string }[] } };
+  };
+  return jobs.publish.steps.find((it) => it.name === name)!.run;
+}
+
+test("the chart installs the image, whose entry point runs this version with Node's flags", async () => {
+  const archive = released("signalman-image-VERSION.tar");
+  const [{ RepoTags }] = JSON.parse(await typeWell(["tar", "-xOf", archive, "manifest.json"], inRoot)) as [
+    { RepoTags: [string] },
+  ];
+  const objects = await typeWell([findHelm()!, "template", released("signalman-chart-VERSION.tgz")], inRoot);
+  expect(objects).toContain(`image: "${RepoTags[0].replace("docker.io/library/", "")}"`);
+
+  const container = (await typeWell(["buildah", "from", "--quiet", `docker-archive:${archive}`], inRoot)).trim();
+  onTestFinished(async () => void (await typeWell(["buildah", "rm", container], inRoot)));
+  const inspected = JSON.parse(await typeWell(["buildah", "inspect", container], inRoot)) as {
+    OCIv1: { config: { Entrypoint: string[] } };
+  };
+  const signalman = (...args: string[]) =>
+    type(["buildah", "run", container, "--", ...inspected.OCIv1.config.Entrypoint, ...args], inRoot);
+  expect((await signalman("--version")).stdout).toBe(`signalman ${version}\n`);
+  // Without the flags, there would be UnsafeRuntime too.
+  expect((await signalman("run", "--no-app", "--no-watcher")).stderr.match(/\[\w+\]$/gm)).toEqual(["[SettingConflict]"]);
+});
+
+test.each([
+  // The numbers are those of the field `e_machine` in a program's ELF header.
+  ["amd64", "signalman-image-VERSION.tar", 0x3e],
+  ["arm64", "signalman-image-VERSION-arm64.tar", 0xb7],
+])("the image for %s says so, and its git is built for that processor", async (processor, file, machine) => {
+  const archive = released(file);
+  const textOf = (name: string) => typeWell(["tar", "-xOf", archive, name], inRoot);
+  const [{ Config, Layers }] = JSON.parse(await textOf("manifest.json")) as [{ Config: string; Layers: string[] }];
+  expect(JSON.parse(await textOf(Config))).toMatchObject({ architecture: processor });
+  const folder = emptyFolder();
+  const extractGit = 'for layer; do tar -xOf "$0" "$layer" | tar -x usr/bin/git 2>/dev/null && break; done';
+  await typeWell(["sh", "-c", extractGit, archive, ...Layers.toReversed()], { folder });
+  expect(readFileSync(join(folder, "usr/bin/git")).readUInt16LE(18)).toBe(machine);
+});
+
+test("the workflow joins both images under one tag", async () => {
+  await typeWell(["bash", "-ec", publishingStep("Join the images of both processors")], inRoot);
+  onTestFinished(async () => void (await typeWell(["buildah", "manifest", "rm", "signalman-release"], inRoot)));
+  const { manifests } = JSON.parse(await typeWell(["buildah", "manifest", "inspect", "signalman-release"], inRoot)) as {
+    manifests: readonly { platform: { architecture: string } }[];
+  };
+  expect(manifests.map((it) => it.platform.architecture).toSorted()).toEqual(["amd64", "arm64"]);
+});
+
+test("the checksums hold", async () => {
+  const sums = released("SHA256SUMS");
+  expect((await typeWell(["sha256sum", "--check", sums], { folder: dirname(sums) })).match(/: OK$/gm)).toHaveLength(6);
+});
+
+test("actionlint finds nothing in the repository's workflows, or in those to copy", async () => {
+  expect(await type(["actionlint"], inRoot)).toEqual({ status: 0, stdout: "", stderr: "" });
+  const folder = emptyFolder();
+  const lint = (text: string) => {
+    writeFileSync(join(folder, "workflow.yaml"), text);
+    return type(["actionlint", "workflow.yaml"], { folder });
+  };
+  for (const example of exampleWorkflows) expect(await lint(example)).toMatchObject({ status: 0, stdout: "" });
+  expect((await lint(exampleWorkflows[0]!.replace("runs-on", "run-on"))).status).toBe(1);
+});
+
+test("npm version leaves the old number in no manifest and no example, and makes the tag that publishes", async () => {
+  const inClone = await clone();
+  await typeWell(["npm", "version", "99.0.0"], { ...inClone, path: [dirname(process.execPath)] });
+  const find = async (text: string, ...places: string[]) =>
+    await type(["git", "grep", "-wF", text, "release-99.0.0", "--", ...places], inClone);
+  expect(await find(version, "deploy", "README.md")).toEqual({ status: 1, stdout: "", stderr: "" });
+  expect(await find(`v${version}`, "docs")).toEqual({ status: 1, stdout: "", stderr: "" });
+});
+
+test("the workflow tags the source with the built program, also when it runs a second time", async () => {
+  const run = publishingStep("Tag the built actions");
+  const origin = await clone();
+  for (const { folder } of [await clone(), await clone()]) {
+    await typeWell(["git", "remote", "set-url", "origin", origin.folder], { folder });
+    await typeWell(["ln", "-s", join(root, "release")], { folder });
+    await typeWell(["bash", "-ec", run], { folder, env: { VERSION: version } });
+  }
+  await typeWell(["git", "checkout", `v${version}`], origin);
+  const env = { INPUT_FILES: "deploy/example-notification.yaml", PATH: "" };
+  expect(await type([process.execPath, "scripts/action/check.ts"], { ...origin, env })).toMatchObject({ status: 0, stdout: "" });
+});
