@@ -27,10 +27,12 @@ const slow = [
 
 /** Suites that need more than Node. */
 const withPrograms = [
-  "test/{e2e,main-job,node,page}/**",
+  "test/e2e/*.test.ts",
+  "test/e2e/{main-job,page}/**",
+  "test/node/**",
   "test/repository/{alerts,package}/**",
   "test/repository/deploy/chart/**",
-  "test/contract/**/*.real.test.ts",
+  "test/e2e/contract/**/*.real.test.ts",
 ];
 
 const setupFiles = ["test/seed-properties.ts"];
@@ -73,11 +75,11 @@ export default defineConfig({
       { test: { name: "stories", include: stories, exclude: slow, isolate: false, experimental, setupFiles } },
       { test: { name: "slow", include: slow, isolate: false, experimental, setupFiles } },
       // The real process on a real API server and a real Gitea.
-      { test: { name: "main-job", include: ["test/main-job/**/*.test.ts"], experimental } },
+      { test: { name: "main-job", include: ["test/e2e/main-job/**/*.test.ts"], experimental } },
       {
         test: {
           name: "e2e",
-          include: ["test/e2e/**/*.test.ts", "test/contract/**/*.real.test.ts"],
+          include: ["test/e2e/*.test.ts", "test/e2e/contract/**/*.real.test.ts"],
           // Each file has servers of its own, and mostly waits for real time to pass. Three files would keep two cores busy.
           maxWorkers: 2,
         },
@@ -98,7 +100,7 @@ export default defineConfig({
         // The demo's page and the board in a real Chromium.
         test: {
           name: "page",
-          include: ["test/page/**/*.test.ts"],
+          include: ["test/e2e/page/**/*.test.ts"],
           fileParallelism: false,
         },
       },

@@ -43,9 +43,9 @@ side_by_side() {
 }
 
 install_servers() {
-  npm ci --no-audit --no-fund && test/node/cluster/install.sh && test/gitea/install.sh || return 1
+  npm ci --no-audit --no-fund && test/node/cluster/install.sh && test/e2e/servers/gitea/install.sh || return 1
   PATH="$PWD/node_modules/.bin:$PATH"
-  # The node's API server and etcd are reused: building newer ones from source takes 15 minutes (test/control-plane/build.sh).
+  # The node's API server and etcd are reused: building newer ones from source takes 15 minutes (test/e2e/servers/control-plane/build.sh).
   KUBEBUILDER_ASSETS=$(source test/node/cluster/settings.sh && echo "$programs")
   export KUBEBUILDER_ASSETS
 }

@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { startKubernetesApi } from "../simulator/faces/kubernetes-api.ts";
 import { KubernetesObjects } from "../simulator/world/kubernetes-objects.ts";
-import { ApiClient } from "../test/contract/api-client.ts";
-import { installCrds } from "../test/control-plane/apply.ts";
-import { startControlPlane } from "../test/control-plane/start.ts";
+import { ApiClient } from "../test/e2e/contract/api-client.ts";
+import { installCrds } from "../test/e2e/servers/control-plane/apply.ts";
+import { startControlPlane } from "../test/e2e/servers/control-plane/start.ts";
 
 const root = resolve(import.meta.dirname, "..");
 
@@ -18,9 +18,9 @@ export interface ApiServer {
   stop(): Promise<void>;
 }
 
-/** True if the real server's binaries exist. test/control-plane/build.sh builds them; KUBEBUILDER_ASSETS names their folder. */
+/** True if the real server's binaries exist. test/e2e/servers/control-plane/build.sh builds them; KUBEBUILDER_ASSETS names their folder. */
 export function hasRealServer(): boolean {
-  const folder = process.env["KUBEBUILDER_ASSETS"] ?? join(root, "test/control-plane/bin");
+  const folder = process.env["KUBEBUILDER_ASSETS"] ?? join(root, "test/e2e/servers/control-plane/bin");
   return existsSync(join(folder, "kube-apiserver")) && existsSync(join(folder, "etcd"));
 }
 
@@ -32,7 +32,7 @@ async function startReal(): Promise<ApiServer> {
   const controlPlane = await startControlPlane();
   const client = new ApiClient(controlPlane);
   const crds = (await readdir(join(root, "deploy/crds"))).map((file) => join(root, "deploy/crds", file));
-  await installCrds(client, [join(root, "test/control-plane/fleet-crds.yaml"), ...crds]);
+  await installCrds(client, [join(root, "test/e2e/servers/control-plane/fleet-crds.yaml"), ...crds]);
   return {
     kind: "real",
     kubeconfigPath: controlPlane.kubeconfigPath,

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { startKubernetesApi } from "../simulator/faces/kubernetes-api.ts";
 import { KubernetesObjects } from "../simulator/world/kubernetes-objects.ts";
-import { ApiClient } from "../test/contract/api-client.ts";
+import { ApiClient } from "../test/e2e/contract/api-client.ts";
 
 const path = "/apis/fleet.cattle.io/v1alpha1/bundledeployments";
 const firstVersion = 1_000_000;

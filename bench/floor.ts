@@ -9,7 +9,7 @@
  */
 import { readFileSync } from "node:fs";
 import { Agent, request } from "undici";
-import { ApiClient } from "../test/contract/api-client.ts";
+import { ApiClient } from "../test/e2e/contract/api-client.ts";
 
 const [mode = "", first = "", second = ""] = process.argv.slice(2);
 const path = "/apis/fleet.cattle.io/v1alpha1/bundledeployments";

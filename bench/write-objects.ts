@@ -1,4 +1,4 @@
-import type { ApiAnswer, ApiClient } from "../test/contract/api-client.ts";
+import type { ApiAnswer, ApiClient } from "../test/e2e/contract/api-client.ts";
 import { bundle, bundleDeployment, cluster, gitRepo, job, namespaceOf, type Rollout, type Stage } from "./rollout-objects.ts";
 
 interface Written {

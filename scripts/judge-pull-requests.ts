@@ -1,6 +1,6 @@
 import { randomInt, randomUUID } from "node:crypto";
 import { parseArgs } from "node:util";
-import { RealGitea } from "../test/gitea/real-gitea.ts";
+import { RealGitea } from "../test/e2e/servers/gitea/real-gitea.ts";
 import { drawStory } from "../test/stories/pull-requests/draw-story.ts";
 import { firstFiles } from "../test/stories/pull-requests/files.ts";
 import { giteaTeamHost } from "../test/stories/pull-requests/gitea-team-host.ts";

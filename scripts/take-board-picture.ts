@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { startKubernetesApi } from "../simulator/faces/kubernetes-api.ts";
 import { KubernetesObjects } from "../simulator/world/kubernetes-objects.ts";
-import { startChromium } from "../test/page/chromium.ts";
+import { startChromium } from "../test/e2e/page/chromium.ts";
 import { startSampleBoard, writeFleetCounts, writeHistories } from "../test/support/samples/board.ts";
 import { commonLayout } from "../test/support/samples/common-layout.ts";
 

@@ -4,7 +4,7 @@
 import { join } from "node:path";
 import { GiteaStage } from "../test/e2e/gitea-stage.ts";
 import { until } from "../test/e2e/until.ts";
-import { startChromium } from "../test/page/chromium.ts";
+import { startChromium } from "../test/e2e/page/chromium.ts";
 import { bundles } from "../test/stories/bundles/estate.ts";
 
 const path = join(import.meta.dirname, "../docs/pictures/gitea.png");

@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import { demoStory } from "../simulator/story/demo-story.ts";
 import { playStory } from "../simulator/story/play-story.ts";
 import { type Stage, startStage } from "../src/commands/demo/start-stage.ts";
-import { startChromium } from "../test/page/chromium.ts";
+import { startChromium } from "../test/e2e/page/chromium.ts";
 import { patienceMs } from "../test/patience.ts";
 
 const pictures = join(import.meta.dirname, "../docs/pictures");

@@ -9,7 +9,7 @@ import { promisify } from "node:util";
 import { createAppAuth } from "@octokit/auth-app";
 import { Octokit } from "@octokit/rest";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { ApiClient } from "../test/contract/api-client.ts";
+import { ApiClient } from "../test/e2e/contract/api-client.ts";
 import { until } from "../test/e2e/until.ts";
 
 const gitRepos = "/apis/fleet.cattle.io/v1alpha1/namespaces/fleet-default/gitrepos";

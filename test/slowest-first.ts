@@ -12,7 +12,7 @@ const slowest = [
   "test/stories/bundles/many.slow.test.ts",
   "test/stories/apps/sabotage.slow.test.ts",
   "test/stories/failing-requests/github-token.test.ts",
-  "test/contract/git-host.real.test.ts",
+  "test/e2e/contract/git-host.real.test.ts",
   "test/e2e/pull-requests.test.ts",
   "test/e2e/chaos.test.ts",
 ];

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { ApiClient } from "../../test/contract/api-client.ts";
-import type { WatchLine } from "../../test/contract/api-client.ts";
+import { ApiClient } from "../../test/e2e/contract/api-client.ts";
+import type { WatchLine } from "../../test/e2e/contract/api-client.ts";
 import { kinds } from "../world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../world/kubernetes-objects.ts";
 import { startKubernetesApi } from "./kubernetes-api.ts";

@@ -193,7 +193,7 @@ function certified({ host }: Pick<Required<KubernetesApiOptions>, "host">): {
   return { certificateAuthority: authority.certificate, tls: authority.issue("kube-apiserver", { hosts: [host, "localhost"] }) };
 }
 
-/** Serves `world` over HTTP like kube-apiserver, for the behaviour that `test/contract` compares between the two. */
+/** Serves `world` over HTTP like kube-apiserver, for the behaviour that `test/e2e/contract` compares between the two. */
 export async function startKubernetesApi(world: KubernetesObjects, options: KubernetesApiOptions = {}): Promise<KubernetesApi> {
   const settings: Required<KubernetesApiOptions> = {
     token: "simulated-token",

@@ -177,7 +177,7 @@ export class SimulatedHost implements RepositoryHost {
   }
 }
 
-/** Pull requests are merged only by merge commits here, and picked as a whole. test/contract has the other ways. */
+/** Pull requests are merged only by merge commits here, and picked as a whole. test/e2e/contract has the other ways. */
 function historyOf(repository: RepositoryTruth): CommitSource {
   const described = (sha: string) => {
     const { parents, message = "", pullRequest } = repository.commit(sha);

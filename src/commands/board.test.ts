@@ -4,7 +4,7 @@ import { createRollouts } from "../../bench/write-objects.ts";
 import { type KubernetesApi, startKubernetesApi } from "../../simulator/faces/kubernetes-api.ts";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
-import { ApiClient } from "../../test/contract/api-client.ts";
+import { ApiClient } from "../../test/e2e/contract/api-client.ts";
 import { runCommand } from "../../test/repository/docs/run-command.ts";
 import { startSampleBoard, writeHistories } from "../../test/support/samples/board.ts";
 import { sampleCommit, sampleHistory } from "../../test/support/samples/rollout-history.ts";

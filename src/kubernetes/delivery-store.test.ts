@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
-import { deliveryDocument } from "../../test/contract/kubernetes-delivery-store.ts";
+import { deliveryDocument } from "../../test/e2e/contract/kubernetes-delivery-store.ts";
 import { startMs, until, useSimulatedCluster, write } from "../../test/support/kubernetes/simulated-cluster.ts";
 import { KubernetesDeliveryStore } from "./delivery-store.ts";
 import { Installation } from "./installation.ts";

@@ -2,7 +2,7 @@ import type { CommitNode, PullRequest, Repository } from "../core/git/relation.t
 import type { MessageGitRepo } from "../core/message/message.ts";
 import type { CommitState } from "../core/message/status/status-description.ts";
 
-/** A git host, as one account reaches it. test/contract/git-host.ts holds every host to this port. */
+/** A git host, as one account reaches it. test/e2e/contract/git-host.ts holds every host to this port. */
 export interface GitHost<Hosted extends HostedRepository = HostedRepository> {
   /** The host's name in messages: "GitLab". */
   readonly title: string;

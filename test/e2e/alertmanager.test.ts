@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { ProductProcess } from "../../simulator/product-process.ts";
-import { startMonitoring } from "../monitoring/monitoring.ts";
+import { startMonitoring } from "./servers/monitoring/monitoring.ts";
 import { startProduct } from "./product.ts";
 import { SimulatedStage } from "./simulated-stage.ts";
 import { until } from "./until.ts";

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { ApiClient, WatchLine } from "../contract/api-client.ts";
+import type { ApiClient, WatchLine } from "./contract/api-client.ts";
 
 /** A watch on the API server that runs until `stop`. */
 export interface Followed {

@@ -2,8 +2,8 @@ import { afterAll, beforeAll } from "vitest";
 import type { Fetch } from "../../src/http/guarded-fetch.ts";
 import { failEachRequest } from "../stories/failing-requests/each-request.ts";
 import type { MergedRepository } from "../stories/failing-requests/merged-repository.ts";
-import { GiteaRepository } from "../gitea/gitea-repository.ts";
-import { RealGitea } from "../gitea/real-gitea.ts";
+import { GiteaRepository } from "./servers/gitea/gitea-repository.ts";
+import { RealGitea } from "./servers/gitea/real-gitea.ts";
 import { statesOf } from "../../simulator/world/comment-table.ts";
 
 let gitea: RealGitea;
@@ -46,7 +46,7 @@ async function mergedOnGitea(): Promise<MergedRepository> {
 
 /**
  * Keeps the statuses and comments, and passes every other request to the real Gitea. That would take minutes for the two thousand
- * writes of this test. test/contract tries them on it.
+ * writes of this test. test/e2e/contract tries them on it.
  */
 function writesInMemory() {
   const statuses: { readonly sha: string; readonly context: string; readonly status: string }[] = [];

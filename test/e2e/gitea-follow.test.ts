@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import type { ProductProcess } from "../../simulator/product-process.ts";
 import type { Files } from "../../simulator/world/git-repository.ts";
 import type { MergeMethod } from "../../simulator/world/github-pull-request.ts";
-import type { GiteaRepository } from "../gitea/gitea-repository.ts";
+import type { GiteaRepository } from "./servers/gitea/gitea-repository.ts";
 import { GiteaStage } from "./gitea-stage.ts";
 
 let world: GiteaStage;

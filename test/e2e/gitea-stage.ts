@@ -1,13 +1,13 @@
 import type { NotificationStatus } from "../../src/kubernetes/notification-status.ts";
-import { apply } from "../control-plane/apply.ts";
+import { apply } from "./servers/control-plane/apply.ts";
 import { Fleet } from "../../simulator/world/fleet.ts";
 import { fleetObjectsIn } from "../../simulator/world/fleet-objects.ts";
 import { fastTimings } from "../../simulator/world/fleet-timings.ts";
 import type { Files } from "../../simulator/world/git-repository.ts";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { seededRandom } from "../../simulator/world/seeded-random.ts";
-import { GiteaRepository } from "../gitea/gitea-repository.ts";
-import { RealGitea } from "../gitea/real-gitea.ts";
+import { GiteaRepository } from "./servers/gitea/gitea-repository.ts";
+import { RealGitea } from "./servers/gitea/real-gitea.ts";
 import { MirroredObjects } from "./mirrored-objects.ts";
 import { Stage } from "./stage.ts";
 

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
-import { apply } from "../control-plane/apply.ts";
+import { apply } from "./servers/control-plane/apply.ts";
 import { GiteaStage } from "./gitea-stage.ts";
 
 const context = "gate/fleet-default/shop-staging";

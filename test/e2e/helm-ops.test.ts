@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { ProductProcess } from "../../simulator/product-process.ts";
-import { installCrds } from "../control-plane/apply.ts";
+import { installCrds } from "./servers/control-plane/apply.ts";
 import { MirroredObjects } from "./mirrored-objects.ts";
 import { ObjectPlayer } from "./object-player.ts";
 import { PlayedFleet } from "./played-fleet.ts";
@@ -24,7 +24,7 @@ let helmOp: PlayedHelmOp;
 
 beforeAll(async () => {
   stage = await Stage.start();
-  await installCrds(stage.client, [resolve(root, "test/control-plane/helmop-crd.yaml")]);
+  await installCrds(stage.client, [resolve(root, "test/e2e/servers/control-plane/helmop-crd.yaml")]);
   mirrored = new MirroredObjects(stage.client, namespace);
   fleet = new PlayedFleet(mirrored.objects, stage.github);
   for (const name of clusters) fleet.now.addCluster({ name });

@@ -2,8 +2,8 @@ import { execFile } from "node:child_process";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { startControlPlane } from "../control-plane/start.ts";
-import type { ControlPlane } from "../control-plane/start.ts";
+import { startControlPlane } from "./servers/control-plane/start.ts";
+import type { ControlPlane } from "./servers/control-plane/start.ts";
 import { helm } from "../repository/deploy/chart/render.ts";
 
 /** This file checks the objects. test/node checks that the Pods keep working. */

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { Agent, request } from "undici";
 import { expect, onTestFinished, test } from "vitest";
 import { fromHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
-import { installCrds, readManifests } from "../control-plane/apply.ts";
+import { installCrds, readManifests } from "./servers/control-plane/apply.ts";
 import { MirroredObjects } from "./mirrored-objects.ts";
 import { PlayedFleet } from "./played-fleet.ts";
 import { Stage } from "./stage.ts";

@@ -3,13 +3,13 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { resources } from "../../src/kubernetes/resources.ts";
 import { resourcePath } from "../../src/kubernetes/resource-path.ts";
-import { ApiClient } from "../contract/api-client.ts";
-import { apply, installCrds, readManifests } from "../control-plane/apply.ts";
-import { startControlPlane } from "../control-plane/start.ts";
-import type { ControlPlane } from "../control-plane/start.ts";
+import { ApiClient } from "./contract/api-client.ts";
+import { apply, installCrds, readManifests } from "./servers/control-plane/apply.ts";
+import { startControlPlane } from "./servers/control-plane/start.ts";
+import type { ControlPlane } from "./servers/control-plane/start.ts";
 
 const deploy = join(import.meta.dirname, "../../deploy");
-const fleetCrds = join(import.meta.dirname, "../control-plane/fleet-crds.yaml");
+const fleetCrds = join(import.meta.dirname, "./servers/control-plane/fleet-crds.yaml");
 
 describe("deploy/ on a real API server", () => {
   let controlPlane: ControlPlane;

@@ -2,7 +2,7 @@ import { fleetKinds } from "../../simulator/world/fleet-objects.ts";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import type { KubernetesObject } from "../../simulator/world/kubernetes-object.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
-import type { ApiClient } from "../contract/api-client.ts";
+import type { ApiClient } from "./contract/api-client.ts";
 import { ObjectPlayer } from "./object-player.ts";
 
 /** Owners come before what they own. */

@@ -1,5 +1,5 @@
 import type { RecordedChange } from "../../src/commands/replay/recording.ts";
-import type { ApiAnswer, ApiClient } from "../contract/api-client.ts";
+import type { ApiAnswer, ApiClient } from "./contract/api-client.ts";
 import { mergePatchBetween } from "./merge-patch-between.ts";
 
 interface RecordedObject {

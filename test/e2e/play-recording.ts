@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Recording } from "../../src/commands/replay/recording.ts";
-import { ApiClient } from "../contract/api-client.ts";
-import type { ApiServerAddress } from "../contract/api-client.ts";
+import { ApiClient } from "./contract/api-client.ts";
+import type { ApiServerAddress } from "./contract/api-client.ts";
 import { ObjectPlayer } from "./object-player.ts";
 
 /**

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { RealGitea } from "../gitea/real-gitea.ts";
+import { RealGitea } from "./servers/gitea/real-gitea.ts";
 import { firstFiles } from "../stories/pull-requests/files.ts";
 import { giteaTeamHost } from "../stories/pull-requests/gitea-team-host.ts";
 import { knownStories } from "../stories/pull-requests/known-stories.ts";

@@ -2,9 +2,9 @@ import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { ApiClient } from "../contract/api-client.ts";
-import { apply, installCrds, readManifests } from "../control-plane/apply.ts";
-import { startControlPlane } from "../control-plane/start.ts";
+import { ApiClient } from "./contract/api-client.ts";
+import { apply, installCrds, readManifests } from "./servers/control-plane/apply.ts";
+import { startControlPlane } from "./servers/control-plane/start.ts";
 import { startProduct } from "./product.ts";
 
 const root = join(import.meta.dirname, "../..");
@@ -32,7 +32,7 @@ test("a replica that lacks a permission or a CRD is not ready and says why, unti
   for (const manifest of await readManifests(join(root, "deploy/signalman.yaml")))
     await apply(client, manifest, { dryRun: false });
   await says(/^503 [^]*This cluster has no clusters\.fleet\.cattle\.io, .*\. Install Fleet/);
-  await installCrds(client, [join(root, "test/control-plane/fleet-crds.yaml")]);
+  await installCrds(client, [join(root, "test/e2e/servers/control-plane/fleet-crds.yaml")]);
   await says(/^503 [^]*This cluster has no notifications\.signalman\.dev, .*\. Install them: kubectl apply -f deploy\/crds\//);
   await installCrds(
     client,

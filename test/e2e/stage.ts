@@ -12,9 +12,9 @@ import { createGitHubWorld, type GitHubWorld } from "../../simulator/world/githu
 import { createReceiverWorld, type ReceiverWorld } from "../../simulator/world/receiver.ts";
 import { readRecording, type Recording } from "../../src/commands/replay/recording.ts";
 import { replayRecording } from "../../src/commands/replay/replay-recording.ts";
-import { ApiClient } from "../contract/api-client.ts";
-import { apply, installCrds, readManifests } from "../control-plane/apply.ts";
-import { type ControlPlane, startControlPlane } from "../control-plane/start.ts";
+import { ApiClient } from "./contract/api-client.ts";
+import { apply, installCrds, readManifests } from "./servers/control-plane/apply.ts";
+import { type ControlPlane, startControlPlane } from "./servers/control-plane/start.ts";
 import { type Played, playRecording } from "./play-recording.ts";
 import { type ProductOptions, startProduct } from "./product.ts";
 
@@ -57,7 +57,7 @@ export class Stage {
     const controlPlane = await startControlPlane();
     const client = new ApiClient(controlPlane);
     const crds = (await readdir(join(root, "deploy/crds"))).map((file) => join(root, "deploy/crds", file));
-    await installCrds(client, [join(root, "test/control-plane/fleet-crds.yaml"), ...crds]);
+    await installCrds(client, [join(root, "test/e2e/servers/control-plane/fleet-crds.yaml"), ...crds]);
     for (const file of ["signalman.yaml", "secrets-all-namespaces.yaml"]) {
       for (const manifest of await readManifests(join(root, "deploy", file))) {
         const answer = await apply(client, manifest, { dryRun: false });

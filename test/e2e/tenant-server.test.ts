@@ -12,7 +12,7 @@ import { createGitHubWorld } from "../../simulator/world/github.ts";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { seededRandom } from "../../simulator/world/seeded-random.ts";
-import { simulatedGitLab } from "../contract/host-under-test.ts";
+import { simulatedGitLab } from "./contract/host-under-test.ts";
 import { startProduct } from "./product.ts";
 import { until } from "./until.ts";
 

@@ -4,7 +4,7 @@ import { type ForwardProxy, startForwardProxy } from "../../simulator/faces/forw
 import { startWebhookReceiver } from "../../simulator/faces/webhook-receiver.ts";
 import { createAuthority } from "../../simulator/world/certificates.ts";
 import { createReceiverWorld, type ReceivedRequest } from "../../simulator/world/receiver.ts";
-import type { ApiAnswer } from "../contract/api-client.ts";
+import type { ApiAnswer } from "./contract/api-client.ts";
 import type { ProductProcess } from "../../simulator/product-process.ts";
 import { MirroredObjects } from "./mirrored-objects.ts";
 import { PlayedFleet } from "./played-fleet.ts";

@@ -9,8 +9,8 @@ import { closed, listen, urlOf } from "../../src/http/listening.ts";
 import type { Metrics } from "../../src/telemetry/metrics.ts";
 import { startTroubledFleet } from "../stories/apps/troubled-fleet.ts";
 import { rows } from "../stories/apps/who-hears.ts";
-import { startMonitoring } from "../monitoring/monitoring.ts";
-import * as rancher from "../monitoring/rancher.ts";
+import { startMonitoring } from "./servers/monitoring/monitoring.ts";
+import * as rancher from "./servers/monitoring/rancher.ts";
 import { until } from "./until.ts";
 
 // Each row is played under the virtual clock. The real Prometheus then scrapes what Signalman showed after each step, for all rows

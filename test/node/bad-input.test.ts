@@ -50,7 +50,7 @@ test("without Fleet's CRDs or its own, Signalman is not ready and logs why, unti
     /no .*gitrepos\.fleet\.cattle\.io.*Install Fleet.*no notifications\.signalman\.dev.*kubectl apply -f deploy\/crds/,
   );
   expect((await pods()).filter(isReady)).toEqual([]);
-  await shell(`kubectl apply -f deploy/crds/ && kubectl apply -f test/control-plane/fleet-crds.yaml && ${rolledOut}`);
+  await shell(`kubectl apply -f deploy/crds/ && kubectl apply -f test/e2e/servers/control-plane/fleet-crds.yaml && ${rolledOut}`);
 });
 
 test("new Pods log a missing permission, and the old Pods keep running until it is granted", async () => {

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { promisify } from "node:util";
 import { parse } from "yaml";
-import { ApiClient } from "../contract/api-client.ts";
+import { ApiClient } from "../e2e/contract/api-client.ts";
 import { until } from "../e2e/until.ts";
 
 const execute = promisify(execFile);

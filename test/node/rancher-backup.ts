@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { type Manifest, readManifests } from "../control-plane/apply.ts";
+import { type Manifest, readManifests } from "../e2e/servers/control-plane/apply.ts";
 import { get, root, shell } from "./cluster.ts";
 
 /** The fields that Signalman's ResourceSet uses. This file stands in for rancher-backup, which reads them. */

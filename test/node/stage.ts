@@ -3,8 +3,8 @@ import { startGitHubApi } from "../../simulator/faces/github-api.ts";
 import { startWebhookReceiver } from "../../simulator/faces/webhook-receiver.ts";
 import { createGitHubWorld, type GitHubWorld } from "../../simulator/world/github.ts";
 import { createReceiverWorld, type ReceivedRequest, type ReceiverWorld } from "../../simulator/world/receiver.ts";
-import type { ApiClient } from "../contract/api-client.ts";
-import { installCrds } from "../control-plane/apply.ts";
+import type { ApiClient } from "../e2e/contract/api-client.ts";
+import { installCrds } from "../e2e/servers/control-plane/apply.ts";
 import { MirroredObjects } from "../e2e/mirrored-objects.ts";
 import { PlayedFleet } from "../e2e/played-fleet.ts";
 import { administrator, apply, clear, renewClusterUid, root, workspace } from "./cluster.ts";
@@ -107,7 +107,7 @@ export class Stage {
 
 async function reset(client: ApiClient): Promise<void> {
   await clear(client);
-  await installCrds(client, [join(root, "test/control-plane/fleet-crds.yaml")]);
+  await installCrds(client, [join(root, "test/e2e/servers/control-plane/fleet-crds.yaml")]);
 }
 
 interface Parts {

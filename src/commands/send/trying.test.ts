@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { bundle, bundleDeployment, shaOf } from "../../../bench/rollout-objects.ts";
 import { create, createRollouts } from "../../../bench/write-objects.ts";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
-import { ApiClient } from "../../../test/contract/api-client.ts";
+import { ApiClient } from "../../../test/e2e/contract/api-client.ts";
 import { runCommand } from "../../../test/repository/docs/run-command.ts";
 import { type SendStage, startSendStage } from "../../../test/support/samples/send-stage.ts";
 import { recipe } from "../../../test/support/samples/recipe.ts";

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { connectedHosts, simulatedGitLab } from "../../../test/contract/host-under-test.ts";
+import { connectedHosts, simulatedGitLab } from "../../../test/e2e/contract/host-under-test.ts";
 import { neverAborted } from "../../../test/modules/github/destination-under-test.ts";
 import { landingsIn, pathsOf } from "../../../test/support/samples/landings-text.ts";
 import { systemClock } from "../../clock/system-clock.ts";

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { createAuthority } from "../../../simulator/world/certificates.ts";
-import { connectedHosts, simulatedGitLab } from "../../../test/contract/host-under-test.ts";
+import { connectedHosts, simulatedGitLab } from "../../../test/e2e/contract/host-under-test.ts";
 import { neverAborted, testInstance } from "../../../test/modules/github/destination-under-test.ts";
 import { sampleRule } from "../../../test/support/samples/rollout.ts";
 import { rowOf } from "../../core/reports/comments/rollout-row.ts";

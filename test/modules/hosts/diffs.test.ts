@@ -5,9 +5,9 @@ import { RecordedCommits, recordedCommit } from "../../../src/commands/replay/re
 import { NotRecordedError, RecordedGit } from "../../../src/commands/replay/recorded-git.ts";
 import { accountOf } from "../../../src/core/destination/account.ts";
 import { AssumedHosts } from "../../../src/hosts/assumed-hosts.ts";
-import { connectedHosts, onLoopback, simulatedGitLab } from "../../contract/host-under-test.ts";
+import { connectedHosts, onLoopback, simulatedGitLab } from "../../e2e/contract/host-under-test.ts";
 
-// What all hosts have in common is in test/contract/diffs.ts.
+// What all hosts have in common is in test/e2e/contract/diffs.ts.
 const { signal } = new AbortController();
 const sha = "0123456789".repeat(4);
 const oneFile = "diff --git a/a b/a\nindex 1..2 100644\n--- a/a\n+++ b/a\n@@ -1 +1 @@\n-1\n+2\n";

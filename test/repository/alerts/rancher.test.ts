@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { boardLink } from "../../../src/core/message/links/board-link.ts";
 import { refusal, render } from "../deploy/chart/render.ts";
-import { guideBlock, guideCommands, loadedGroups, ruleSelectors } from "../../monitoring/rancher.ts";
+import { guideBlock, guideCommands, loadedGroups, ruleSelectors } from "../../e2e/servers/monitoring/rancher.ts";
 import { testRules } from "./promtool.ts";
 
 // test/e2e/rancher-monitoring.test.ts sends these alerts through a real Alertmanager.

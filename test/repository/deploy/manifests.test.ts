@@ -4,8 +4,8 @@ import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { secretName } from "../../../src/commands/setup/app-secret.ts";
 import { resources } from "../../../src/kubernetes/resources.ts";
-import { readManifests } from "../../control-plane/apply.ts";
-import type { Manifest } from "../../control-plane/apply.ts";
+import { readManifests } from "../../e2e/servers/control-plane/apply.ts";
+import type { Manifest } from "../../e2e/servers/control-plane/apply.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const deploy = join(root, "deploy");

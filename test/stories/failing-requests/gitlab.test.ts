@@ -1,4 +1,4 @@
-import { simulatedGitLab } from "../../contract/host-under-test.ts";
+import { simulatedGitLab } from "../../e2e/contract/host-under-test.ts";
 import { failEachRequest } from "./each-request.ts";
 import type { MergedRepository } from "./merged-repository.ts";
 import { statesOf } from "../../../simulator/world/comment-table.ts";

@@ -1,8 +1,8 @@
 import { runGit } from "../../../simulator/world/git-process.ts";
 import type { Files } from "../../../simulator/world/git-repository.ts";
 import { until } from "../../e2e/until.ts";
-import { GiteaRepository } from "../../gitea/gitea-repository.ts";
-import type { RealGitea } from "../../gitea/real-gitea.ts";
+import { GiteaRepository } from "../../e2e/servers/gitea/gitea-repository.ts";
+import type { RealGitea } from "../../e2e/servers/gitea/real-gitea.ts";
 import type { Status, TeamHost } from "./team-host.ts";
 
 /** Makes acme/<name> on the real Gitea. */

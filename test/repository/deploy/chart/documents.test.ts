@@ -5,7 +5,7 @@ import { delimiter, dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { parseAllDocuments, stringify } from "yaml";
 import { check } from "../../../../src/commands/check.ts";
-import type { Manifest } from "../../../control-plane/apply.ts";
+import type { Manifest } from "../../../e2e/servers/control-plane/apply.ts";
 import { markedYaml, root } from "../../docs/markdown.ts";
 import { runCommand } from "../../docs/run-command.ts";
 import { fleetYaml } from "../fleet-yaml.ts";

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import type { Manifest } from "../../../control-plane/apply.ts";
+import type { Manifest } from "../../../e2e/servers/control-plane/apply.ts";
 import { root } from "../../docs/markdown.ts";
 import { refusal, render } from "./render.ts";
 

@@ -1,6 +1,6 @@
 import { parseAllDocuments } from "yaml";
 import { findHelm, renderChart, type RenderOptions } from "../../../../scripts/generate/helm.ts";
-import type { Manifest } from "../../../control-plane/apply.ts";
+import type { Manifest } from "../../../e2e/servers/control-plane/apply.ts";
 
 export const helm = findHelm() ?? missing();
 

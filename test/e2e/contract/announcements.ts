@@ -1,0 +1,41 @@
+import { expect, onTestFinished, test } from "vitest";
+import { rowOf } from "../../../src/core/reports/comments/rollout-row.ts";
+import { sampleMessage } from "../../../src/core/message/sample-message.ts";
+import { pullRequestComment } from "../../../src/destinations/pull-request-comment.ts";
+import { SlotMemories } from "../../../src/engine/slot-memories.ts";
+import { attemptOf, neverAborted } from "../../modules/github/destination-under-test.ts";
+import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
+
+/** An announcement rests on the login that a host names, and on hidden lines that it must keep as they were written. */
+export function announcementsContract(start: (name: string) => Promise<HostUnderTest>): void {
+  test.each(["developer", "renovate"])(
+    "a failure of a pull request by %s mentions one person once, although each message comes from a new process",
+    async (author) => {
+      const [server, hosts] = [await start(author), await connectedHosts()];
+      onTestFinished(async () => void (await Promise.all([server.close(), hosts.close()])));
+      const { git, repository } = server;
+      await git.createBranch("change", git.head("main")!);
+      await git.commit({ file: "x" }, { branch: "change", message: "By @mallory", authorName: "mallory" });
+      const number = await server.openPullRequest("change", "By @mallory", { body: "Author: @mallory", author });
+      await server.merge(number, "squash");
+      const host = hosts.as(server);
+      const { git: hostGit, comments } = await host.open(repository, neverAborted);
+      const pullRequests = [(await hostGit.mergedPullRequest(number))!];
+      const unexpected = () => Promise.reject(new Error("a comment needs no such thing"));
+
+      for (const event of ["GitRepoReady", "GitRepoFailed", "GitRepoFailed", "GitRepoReady", "GitRepoFailed"] as const) {
+        const message = sampleMessage(event, { pullRequests });
+        const rows = () => [{ ...rowOf(message), ...(event === "GitRepoFailed" && { isAlarming: true as const }) }];
+        const slots = new SlotMemories();
+        const io = { host, http: unexpected, secret: unexpected, now: Date.now, inSlot: slots.inSlot.bind(slots), rows };
+        const attempt = attemptOf({ type: "pullRequestComment", body: "" } as const, message, { repository });
+        expect(await pullRequestComment.apply(attempt, io, neverAborted)).toEqual({ kind: "delivered" });
+      }
+
+      const bodies = [];
+      for await (const { body } of comments.own(number)) bodies.push(body);
+      expect(bodies).toEqual([expect.stringContaining("### ❌ shop failed"), expect.stringContaining("❌ shop failed")]);
+      expect(bodies.join().match(/@\w+/g)).toEqual(["@developer"]);
+    },
+  );
+}
