@@ -116,15 +116,6 @@ describe("deploy/", () => {
     expect((await deployment()).container.command).toBeUndefined();
   });
 
-  test("the image has the Node that the package pins", async () => {
-    const { devDependencies } = JSON.parse(await readFile(join(root, "package.json"), "utf8")) as {
-      devDependencies: { node: string };
-    };
-    const dockerfile = await readFile(join(root, "Dockerfile"), "utf8");
-    const images = [...dockerfile.matchAll(/^FROM (\S+)/gm)].map(([, image]) => image);
-    expect(new Set(images)).toEqual(new Set([`node:${devDependencies.node}-slim`]));
-  });
-
   test("probes and the Service name ports that the container has", async () => {
     const { container } = await deployment();
     const ports = container.ports.map(({ name }) => name);

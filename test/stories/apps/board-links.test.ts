@@ -119,8 +119,8 @@ test("a change that Fleet could not read stays a failure of its app, and of no o
   await it.merge("Mend the typo", { "apps/wiki/fleet.yaml": "a: []\n" }, deploysMs);
   const failuresOf = (app: string) => {
     const view = viewAt({ app }, { apps: appsOf(it.stage.histories.all), present: nothingPresent, now: it.now() });
-    const [{ rollouts = [], figures = undefined } = {}] = view.kind === "app" ? view.stages : [];
-    return { count: figures?.failures, failed: rollouts.filter(({ outcome }) => outcome === "failed") };
+    const staging = view.kind === "app" ? view.stages[0] : undefined;
+    return { count: staging?.figures.failures, failed: staging?.rollouts.filter(({ outcome }) => outcome === "failed") };
   };
   const address = { app: "fleet-default/house", target: "staging", commit: typo.sha };
   expect(failuresOf("wiki")).toMatchObject({ count: 1, failed: [{ address }] });

@@ -21,7 +21,7 @@ test.each(Object.entries({ ...timedStories, ...(isNight && { ...knownStories, ..
 );
 
 const seeds = [
-  ...[5, 8, 14, 18, 43, 73, ...(isNight ? [2, 11, 17, 30, 55, 62, 69, 75] : [])].map((it) => ["github", it] as const),
+  ...[5, 8, 43, ...(isNight ? [2, 11, 14, 17, 18, 30, 55, 62, 69, 73, 75] : [])].map((it) => ["github", it] as const),
   ...[28, ...(isNight ? [5, 55] : [])].map((it) => ["gitlab", it] as const),
 ];
 
