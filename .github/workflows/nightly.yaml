@@ -1,5 +1,5 @@
 # The long checks, and random worlds, histories and inputs from new seeds. A red job of those means a finding that no known fault
-# explains. test/stories/random-worlds/simulation.md says what to do with it.
+# explains. test/stories/README.md says what to do with it.
 name: Nightly
 on:
   schedule:

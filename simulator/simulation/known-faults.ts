@@ -5,7 +5,7 @@ import type { Status } from "./ledger.ts";
 import type { SimulatedWorld } from "./simulated-world.ts";
 import { outcomesOf } from "../world/fleet-content.ts";
 
-/** An open fault. Its story is the file of its name in test/stories/scenarios/known-faults. The README there or the manual describes it. */
+/** An open fault. Its story is the file of its name in test/stories/scenarios/known-faults. docs/reference/known-faults.md lists it. */
 interface KnownFault {
   readonly promise: string;
   /** Whether the violation comes from the story's situation. In another situation it is a new fault. */

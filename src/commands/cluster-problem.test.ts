@@ -143,7 +143,7 @@ describe("common first errors and their remedies", () => {
     expect(await said()).toMatchInlineSnapshot(`
       "1 fleet-default/shop  (no commit yet)
         not deployed yet; clusters: 0/0 ready
-        waits for (A applied, B every bundle, C every cluster):
+        waits for (A: Fleet, B: a bundle, C: a cluster):
           A  Fleet has not seen a commit yet
           A  Fleet has not looked at the GitRepo's latest change
           A  the Job that applies the commit was not seen to end

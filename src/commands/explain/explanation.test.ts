@@ -15,7 +15,7 @@ describe("the hint about missing history", () => {
     expect(explanation(waiting("JobNotSeen"), { now: 60_000, isRemembered: false, hasRun: false })).toMatchInlineSnapshot(`
       "fleet-default/shop  4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f
         not deployed yet; clusters: 1/3 ready, 2 updating; since 60 s
-        waits for (A applied, B every bundle, C every cluster):
+        waits for (A: Fleet, B: a bundle, C: a cluster):
           A  the Job that applies the commit was not seen to end (for 60 s)
         This needs the rollout's history, and "signalman run" has stored none. Try again after it has watched the rollout.
       "
@@ -39,7 +39,7 @@ test("a HelmOp without a version says what it lacks, in words of charts", () => 
     "fleet-default/helmop/shop  (no version yet)
       Fleet cannot read the repository, and sees no new versions: Fleet has found no version of the chart. Set spec.helm.version, or see the HelmOp's status
       not deployed yet; clusters: 1/3 ready, 2 updating; since 60 s
-      waits for (A applied, B every bundle, C every cluster):
+      waits for (A: Fleet, B: a bundle, C: a cluster):
         A  Fleet has made no Bundle with the version (for 60 s)
     "
   `);

@@ -48,7 +48,7 @@ export function explanation(rollout: Rollout, explained: Explained): string {
   if (failure !== null && failed.length === 0) lines.push(`  because: ${errorLine(failure.message)}`);
   for (const it of failed) lines.push(`    ${it.bundle} on ${it.cluster}: ${errorLine(it.message)}`);
   const others = waitingFor.filter((it) => !isInFailure(it, failure));
-  if (others.length > 0) lines.push("  waits for (A applied, B every bundle, C every cluster):");
+  if (others.length > 0) lines.push("  waits for (A: Fleet, B: a bundle, C: a cluster):");
   for (const reason of others) lines.push(`    ${reasonCodes[reason.code].part}  ${reasonLine(reason, gitRepo, now)}`);
   if (rollout.workloadUrl !== undefined) lines.push(`  in Rancher: ${rollout.workloadUrl}`);
   if (lacksOnlyProof(rollout, explained)) {

@@ -16,7 +16,7 @@ test.each(cases)("the story %s with `scope: %s` has its own fault, and no other"
   if ((fault.onlyScope ?? scope) !== scope) return expect(findings).toEqual([]);
   expect(
     findings,
-    "It is fixed. Move its story to known-stories.ts, and take it out of README.md or guarantees-in-detail.md",
+    "It is fixed. Move its story to known-stories.ts, and take it out of docs/reference/known-faults.md",
   ).not.toEqual([]);
   expect(new Set(findings.map((it) => knownFaultOf(it, played))), complaintLines(played).join("\n")).toEqual(new Set([name]));
 

@@ -35,7 +35,7 @@ export async function falseDeployedTable(): Promise<string> {
     return `| ${name} | ${counts.join(" | ")} |`;
   };
   return [
-    `| recordings with a false "deployed", of ${recordings.length} | said at once | said after ${timingDefaults.settleMs / 1_000} s without a change |`,
+    `| who says "deployed" | wrong, of ${recordings.length} | wrong after a wait of ${timingDefaults.settleMs / 1_000} s |`,
     "|---|--:|--:|",
     row("Fleet's `Ready`", ({ shown, truth }, holdMs) =>
       announced(shown, holdMs).some((it) => !truth.isDeployed(it.commit, it.ms)),
