@@ -142,7 +142,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: signalman
-          image: "signalman:0.4.0"
+          image: "signalman:0.5.0"
           imagePullPolicy: IfNotPresent
           args:
             - run

@@ -3,8 +3,8 @@ name: signalman
 description: Reports Rancher Fleet deployments to GitHub and webhooks.
 type: application
 # The chart and the program both use the version in package.json.
-version: 0.4.0
-appVersion: 0.4.0
+version: 0.5.0
+appVersion: 0.5.0
 kubeVersion: ">= 1.30.0-0"
 keywords: [fleet, rancher, gitops, github, notifications]
 # These are for Rancher's catalog. Its form is questions.yaml.

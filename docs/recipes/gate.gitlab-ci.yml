@@ -3,7 +3,7 @@
 # The CI/CD variable GIT_HOST_TOKEN has a token with the scope read_api.
 gate:
   image:
-    name: registry.example.com/signalman:0.4.0
+    name: registry.example.com/signalman:0.5.0
     # GitLab needs a shell, and the image's own entrypoint starts Signalman.
     entrypoint: [""]
   rules:
