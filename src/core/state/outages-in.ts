@@ -80,7 +80,7 @@ function downsIn({ deployments, bundlesByName, trackedMs }: RolloutMemory): Down
   const all = [...deployments.values()].flatMap((it) => {
     const sinceMs = downSinceMs(it, trackedMs);
     const hasRun = it.hasRun || it.changedBy === "" || it.earlier !== null;
-    return sinceMs === Infinity ? [] : { bundle: it.place.bundleName, cluster: clusterKeyOf(it.place), sinceMs, hasRun };
+    return sinceMs === Infinity ? [] : { bundle: it.bundleName, cluster: clusterKeyOf(it), sinceMs, hasRun };
   });
   // New work can fail by itself. And the bundle of a parent folder fails along with its children, whose resources it has too.
   const telling = all.filter((it) => it.hasRun && !hasChildren(bundlesByName.get(it.bundle), bundlesByName));

@@ -139,7 +139,7 @@ function assigned(health: Partial<Health>) {
   const place = { clusterNamespace: "fleet-default", clusterName: "c0", bundleName: "web" };
   return {
     ...newAssignment(),
-    place,
+    ...place,
     labelledMs: 0,
     health: { ...newHealth(), ...health },
   };

@@ -77,7 +77,7 @@ interface Fields {
 
   /** By uid. */
   readonly bundles: Map<string, Assignment>;
-  readonly deployments: Map<string, Assignment & { readonly place: DeploymentPlace }>;
+  readonly deployments: Map<string, Assignment & DeploymentPlace>;
   readonly bundlesByName: Map<string, BundleRecord>;
   /** Uid of a BundleDeployment with unanswered work → its cluster's last check-in when the work was given (track-answers.ts). */
   readonly unanswered: Map<string, number>;
@@ -266,8 +266,10 @@ export function noteProgress(memory: Fields, now: number): void {
 export function forgetObject(memory: Fields, uid: string): void {
   const { bundles, bundlesByName, deployments, removed } = memory;
   if (bundles.delete(uid)) for (const [name, it] of bundlesByName) if (it.uid === uid) bundlesByName.delete(name);
-  const place = deployments.get(uid)?.place;
-  if (place === undefined) return;
+  const known = deployments.get(uid);
+  if (known === undefined) return;
+  const { clusterNamespace, clusterName, bundleName } = known;
+  const place = { clusterNamespace, clusterName, bundleName };
   deployments.delete(uid);
   memory.hasLostObjects = true;
   memory.unanswered.delete(uid);

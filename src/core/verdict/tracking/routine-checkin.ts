@@ -24,7 +24,7 @@ export function routineCheckinOf(change: RecordChange, inventory: Inventory): Cl
  */
 export function awaitsCheckin(memory: RolloutMemory | undefined, { name }: ClusterRecord): boolean {
   if (memory === undefined) return true;
-  for (const [uid, { place, health }] of memory.deployments)
-    if (place.clusterName === name && (health.code !== null || memory.unanswered.has(uid))) return true;
+  for (const [uid, { clusterName, health }] of memory.deployments)
+    if (clusterName === name && (health.code !== null || memory.unanswered.has(uid))) return true;
   return false;
 }

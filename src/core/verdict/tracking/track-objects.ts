@@ -136,8 +136,7 @@ function commitNamedBy(deployment: BundleDeploymentRecord, bundle: BundleRecord 
 
 function findOrAddAssignment({ deployments }: RolloutMemory, deployment: BundleDeploymentRecord): Assignment {
   const { uid, clusterNamespace, clusterName, bundleName } = deployment;
-  const assignment =
-    deployments.get(uid) ?? Object.assign(newAssignment(), { place: { clusterNamespace, clusterName, bundleName } });
+  const assignment = deployments.get(uid) ?? Object.assign(newAssignment(), { clusterNamespace, clusterName, bundleName });
   deployments.set(uid, assignment);
   return assignment;
 }
