@@ -18,3 +18,9 @@ test("clusters that wait for the same share a row, which repeats no cause", () =
   ]);
   expect(furtherNotes({ notes: [`Because: ${error}`, "Waits: pay: paused"] }, page)).toEqual(["Waits: pay: paused"]);
 });
+
+test("an error that only begins like that of the lead is shown", () => {
+  const crash = { apps: [], count: 1, cause: "exit code 1", errorLines: ["exit code 1"], error: "" };
+  const notes = ["Because: exit code 1 (seen on oslo)", "Because: exit code 137"];
+  expect(furtherNotes({ notes }, { lead: { groups: [crash], moreCount: 0 } })).toEqual(["Because: exit code 137"]);
+});
