@@ -92,7 +92,7 @@ describe("the page of demo, in a browser", () => {
     await shows("#pull", "Set the price of tea to 11");
     await shows("#pull .comment", "✅ web 2.4.0 is deployed");
     await shows("#checks", "All checks have passed");
-    await shows("#chat .message", /deployed to production.*Set the price of tea to 11/s);
+    await shows("#chat .message", /deployed to staging and production.*Set the price of tea to 11/s);
     await expect.poll(() => page.locator("#clusters .healthy").count()).toBe(3);
     expect(stage.world.clustersWith(head())).toBe(3);
     expect(status()).toBe("success: web 2.4.0 is deployed to staging and production");
@@ -252,11 +252,10 @@ describe("accessibility of the demo's page", () => {
 
   test("the keyboard reaches every button in the order of the page, and shows where it is", async () => {
     await page.setViewportSize({ width: 1_280, height: 900 });
-    const stops = await tabThrough(page, 14);
+    const stops = await tabThrough(page, 13);
     expect(stops.map(({ name }) => name)).toEqual([
       "To the buttons",
       "Open the board",
-      "Clusters",
       "Messages in Slack",
       "Merge a pull request",
       "Break a bundle",
