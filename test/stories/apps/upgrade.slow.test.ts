@@ -16,6 +16,7 @@ import { endOutages, playOutages, running, series, statusRows, takeNews } from "
 import { shipped } from "./on-call.ts";
 import { askHistory, columnsOf } from "../../support/samples/ask-history.ts";
 import { sweptHistories } from "../../support/samples/swept-histories.ts";
+import { isNight } from "../../night.ts";
 
 // An upgrade while alerts are open. test/upgrade/write-open-alerts.ts wrote each file with the version that it is named after.
 
@@ -52,7 +53,12 @@ function openAlerts(posts: readonly Post[]): readonly string[] {
   return [...last].flatMap(([alert, page]) => (page.startsWith("trigger") ? alert : [])).toSorted();
 }
 
-describe.each(readdirSync(folder))("an upgrade from %s", (file) => {
+/** The files of the releases. Those that main wrote after 0.4.0, between two releases, are played at night. */
+function playedFilesIn(path: string): readonly string[] {
+  return readdirSync(path).filter((it) => isNight || !/^0\.4\.0-[0-9a-f]{7}/.test(it));
+}
+
+describe.each(playedFilesIn(folder))("an upgrade from %s", (file) => {
   const left = JSON.parse(readFileSync(join(folder, file), "utf8")) as LeftBehind;
   const open = openAlerts(left.pages);
 
@@ -104,7 +110,7 @@ describe.each(readdirSync(folder))("an upgrade from %s", (file) => {
   });
 });
 
-test.each(readdirSync(join(folder, "../blocked")))(
+test.each(playedFilesIn(join(folder, "../blocked")))(
   "an upgrade from %s with blocked GitRepos sends nothing, and their alerts end",
   async (file) => {
     const left = JSON.parse(readFileSync(join(folder, "../blocked", file), "utf8")) as LeftBehind;

@@ -7,9 +7,9 @@ import { type Kind, kinds } from "./kinds.ts";
 const upTo = (last: number) => Array.from({ length: last }, (_, index) => index + 1);
 
 const seeds: Readonly<Record<Kind, readonly number[]>> = {
-  alerts: isNight ? [...upTo(12), 112_107] : upTo(2),
+  alerts: isNight ? [...upTo(12), 112_107] : upTo(1),
   apps: upTo(isNight ? 12 : 3),
-  bundles: [1, 2, 3, 10, 27, 36, 7_100_249, ...(isNight ? [103, 106, 152, 184, 188, 212, 217, 229, 302] : [])],
+  bundles: [1, 2, 3, 7_100_249, ...(isNight ? [10, 27, 36, 103, 106, 152, 184, 188, 212, 217, 229, 302] : [])],
   clusters: upTo(isNight ? 12 : 2),
   mishaps: upTo(isNight ? 8 : 3),
   promotions: upTo(isNight ? 6 : 1),
