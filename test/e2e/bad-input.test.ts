@@ -40,9 +40,11 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       stage.addGitRepo("after-garbage");
       await until("another GitRepo is reported", () => stage.hooks("after-garbage").length > 0);
       // One bad object names a commit in a repository that does not exist.
-      await until("GitHub was asked for it", () => stage.warnings("garbage-").length > 0);
+      await until("GitHub was asked for it", () => stage.warnings("garbage-", "cannot deliver").length > 0);
       expect(stage.hooks("garbage")).toEqual([]);
-      expect(stage.warnings("garbage-")).toEqual([expect.stringContaining("GitHub 404")]);
+      // One line is about the message, and one about the Notification.
+      const lines = [/GitHub 404.*parked/, /GitHub 404.*cannot deliver/];
+      expect(stage.warnings("garbage-")).toEqual(lines.map((it) => expect.stringMatching(it) as string));
       await until("its condition is there", () => stage.condition("garbage", "Ready").startsWith("True Valid"));
     });
 
@@ -107,7 +109,9 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       expect(stage.condition("secret", "Delivering")).toContain(`${namespace}/hook`);
       await until("the event is there", () => stage.events("secret").length > 0);
       await until("a message waits", () => stage.warnings("Notification/fleet-default/secret/").length > 0);
-      expect(stage.warnings("the Notification cannot deliver", `${namespace}/hook`)).toHaveLength(1);
+      const ownLines = () => stage.warnings("the Notification cannot deliver", `${namespace}/hook`);
+      await until("the Notification's line is logged", () => ownLines().length > 0);
+      expect(ownLines()).toHaveLength(1);
       stage.create(kinds.secret, { metadata: { name: "hook" }, data: { token: Buffer.from("hunter2\n").toString("base64") } });
       const touched = [status, stage.webhook("secret", { auth, timeout: "9s" })];
       stage.patch(kinds.notification, "secret", { spec: { destinations: touched } });
