@@ -32,10 +32,8 @@ export function bundlesOnTarget({ targetBundles }: Rollout): readonly BundleFact
   const known = sortedLists.get(targetBundles);
   if (known !== undefined) return known;
   const bundles = [...targetBundles.byName.values()].filter((it) => it.isOnTarget).map((it) => it.facts);
-  sortedLists.set(
-    targetBundles,
-    bundles.sort((one, other) => (one.name < other.name ? -1 : 1)),
-  );
+  bundles.sort((one, other) => (one.name < other.name ? -1 : 1));
+  sortedLists.set(targetBundles, bundles);
   return bundles;
 }
 
