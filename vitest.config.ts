@@ -1,6 +1,5 @@
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
-import { isNight } from "./test/night.ts";
 import { patienceMs } from "./test/patience.ts";
 import { SlowestFirst } from "./test/slowest-first.ts";
 
@@ -18,16 +17,13 @@ const stories = [
   "test/stories/replay/recordings.test.ts",
 ];
 
-/** Large sizes, random inputs, failing requests, and the replays of a recording for one subject. Only `.ci/run` has these. */
+/** Large sizes, sabotages, random inputs, failing requests, and the replays of a recording for one subject. Only `.ci/run` has these. */
 const slow = [
   "{src,simulator,test}/**/*.slow.test.ts",
   "test/stories/failing-requests/*.test.ts",
   "test/modules/properties/*.test.ts",
   "test/stories/replay/!(recordings).test.ts",
 ];
-
-/** These play seed after seed until a judge finds a sabotage. They test the judges, which seldom change, so they run at night. */
-const searchesOfSeeds = isNight ? [] : ["test/stories/*/sabotage*.slow.test.ts"];
 
 /** Suites that need more than Node. */
 const withPrograms = [
@@ -77,7 +73,7 @@ export default defineConfig({
         },
       },
       { test: { name: "stories", include: stories, exclude: slow, isolate: false, experimental, setupFiles } },
-      { test: { name: "slow", include: slow, exclude: searchesOfSeeds, isolate: false, experimental, setupFiles } },
+      { test: { name: "slow", include: slow, isolate: false, experimental, setupFiles } },
       // The real process on a real API server and a real Gitea.
       { test: { name: "main-job", include: ["test/e2e/main-job/**/*.test.ts"], experimental } },
       {

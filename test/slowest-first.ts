@@ -10,6 +10,7 @@ const slowest = [
   "test/stories/pull-requests/histories.test.ts",
   "test/stories/pull-requests/requests.slow.test.ts",
   "test/stories/bundles/many.slow.test.ts",
+  "test/stories/apps/sabotage.slow.test.ts",
   "test/stories/failing-requests/github-token.test.ts",
   "test/e2e/contract/git-host.real.test.ts",
   "test/e2e/pull-requests.test.ts",
