@@ -35,7 +35,7 @@ const withPrograms = [
   "test/e2e/contract/**/*.real.test.ts",
 ];
 
-const setupFiles = ["test/seed-properties.ts"];
+const setupFiles = ["test/seed-properties.ts", "test/use-git-launcher.ts"];
 
 /** Node runs the source itself, as in the product. Through Vite, each use of an import is a getter, and the core takes half again as long. */
 const experimental = { viteModuleRunner: false, nodeLoader: false };

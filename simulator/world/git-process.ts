@@ -15,6 +15,13 @@ const environment = {
 const gitTimeoutMs = 60_000;
 const outputBytesMax = 64 * 1024 * 1024;
 
+let run: typeof runGit = startGit;
+
+/** Lets another process start git for this one. The tests do so, and `test/support/git-launcher.ts` says why. */
+export function runGitThrough(launcher: typeof runGit): void {
+  run = launcher;
+}
+
 /**
  * Runs one `git` command in a bare repository and returns its standard output. Throws with the command and git's error message
  * unless the exit code is 0 or in `exitCodes`.
@@ -24,6 +31,10 @@ export async function runGit(
   commandArguments: readonly string[],
   options: { readonly input?: string; readonly exitCodes?: readonly number[] } = {},
 ): Promise<string> {
+  return run(directory, commandArguments, options);
+}
+
+function startGit(...[directory, commandArguments, options = {}]: Parameters<typeof runGit>): Promise<string> {
   return new Promise((resolve, reject) => {
     const child = execFile(
       "git",
