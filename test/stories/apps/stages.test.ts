@@ -51,6 +51,16 @@ test("a change of two stages in one GitRepo is one message, and a pager for prod
   expect(it.alerts.map(({ key }) => key)).toEqual(["fleet/fleet-default/museum//museum-envs-prod-shop"]);
 });
 
+test("a cluster that runs the folders of two stages counts once in the message about both", async () => {
+  const both = (image: string) => bundles({ "envs/dev/shop": image, "envs/prod/shop": image });
+  await using it = await startStory({ files: both("acme/shop:1"), gitRepos: [{ name: "museum", paths: ["envs"] }] });
+  const body = '{"text": "{{rollout.clusters.ready}}/{{rollout.clusters.total}}"}';
+  const webhook = { preset: "slack", url: "https://receiver.example.com/counts", body };
+  await it.stage.notify("counts", { destinations: [{ name: "counts", webhook }] });
+  await it.merge("Two", both("acme/shop:2"), deploysMs);
+  expect(it.chat("/counts")).toEqual(["2/2"]);
+});
+
 test("a sibling that comes renames an app on the board without a commit, and its open alert still ends", async () => {
   await using it = await startStory({ files, gitRepos: [{ name: "shop-dev", paths: ["one"], cluster: "c1" }] });
   const place = { gitRepo: "shop-dev", path: "one", cluster: "c1" };

@@ -20,7 +20,7 @@ export function shownRollout(changes: readonly AppChange[], pass: AppPass): Pick
   const verdicts = changes
     .flatMap((it) => (it.after.identity.bundle === after.identity.bundle ? (it.verdict ?? []) : []))
     .sort((one, other) => (firstUnready(one) < firstUnready(other) ? -1 : 1));
-  const counted = event === "AppFailed" && verdicts.length > 0 ? verdicts.map((it) => it.clusters) : shares.map(countsOf);
+  const counted = event === "AppFailed" && verdicts.length > 0 ? verdicts.map((it) => it.clusters) : countsByPass(shares);
   const clusters = isWhole ? { ...rollout.clusters, failed: 0, failedNames: [] } : sumOf(counted);
   const phase = shownPhase(changes);
   const moved = mergedChanges(shares.map((it) => it.moved));
@@ -50,11 +50,16 @@ function firstUnready({ clusters }: Rollout): string {
   return clusters.failedNames[0] ?? clusters.updatingNames[0] ?? clusters.offlineNames[0] ?? "";
 }
 
-function countsOf({ pass, bundles, concern }: Share): ClusterCounts {
-  return pass.targetBundles.countsOf(bundles, concern.only === undefined ? concern.places : undefined);
+/** The folders of two stages can run on the same clusters. They are then in one pass, and are counted together. */
+function countsByPass(shares: readonly Share[]): readonly ClusterCounts[] {
+  return [...Map.groupBy(shares, (it) => it.pass)].map(([{ targetBundles }, own]) => {
+    const bundles = own.flatMap((it) => it.bundles);
+    const places = own.flatMap(({ concern }) => Object.entries((concern.only === undefined && concern.places) || {}));
+    return targetBundles.countsOf(bundles, Object.fromEntries(places));
+  });
 }
 
-/** No two stages have a cluster in common. */
+/** Each of `all` is about the clusters of another stage. */
 function sumOf(all: readonly ClusterCounts[]): ClusterCounts {
   const count = (read: (it: ClusterCounts) => number) => all.reduce((sum, it) => sum + read(it), 0);
   const names = (read: (it: ClusterCounts) => readonly string[]) => all.flatMap(read).sort().slice(0, limits.listedClustersMax);
