@@ -34,9 +34,9 @@ function shownGroup(rows: readonly LeadRow[]): LeadGroup {
   };
   const listed = rows.slice(0, appsInGroupMax);
   return {
-    apps: listed.map((row) => {
+    apps: listed.map((row, index) => {
       const { cause: _cause, causeFields: _fields, error: _error, ...app } = row;
-      return { ...app, detail: detailOf(causePartsOf(row)) };
+      return { ...app, detail: detailOf(causes[index] as CauseParts) };
     }),
     count: rows.length,
     cause: (sharesOpening ? first.opening : "") + (sharesResource ? first.resource : "") + first.fault,
