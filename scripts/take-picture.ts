@@ -5,19 +5,13 @@
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { demoStory } from "../simulator/story/demo-story.ts";
-import { playStory } from "../simulator/story/play-story.ts";
-import { type Stage, startStage } from "../src/commands/demo/start-stage.ts";
+import { startStage } from "../src/commands/demo/start-stage.ts";
 import { startChromium } from "../test/e2e/page/chromium.ts";
-import { patienceMs } from "../test/patience.ts";
+import { playSteps } from "../test/e2e/page/play-steps.ts";
 
 const pictures = join(import.meta.dirname, "../docs/pictures");
 const { signal } = new AbortController();
 const story = demoStory(null);
-
-/** Plays the steps from `start` up to `end`, without that one. */
-async function play(stage: Stage, start: number, end: number): Promise<void> {
-  await playStory(stage.world, story.slice(start, end), { onStep: (title) => stage.page?.step(title), patienceMs, signal });
-}
 
 /** The first screen, after a change has been deployed. */
 async function takeDemo(page: Page): Promise<void> {
@@ -47,9 +41,9 @@ try {
   try {
     const page = await browser.context.newPage();
     await page.goto(stage.page?.url ?? "");
-    await play(stage, 0, 3);
+    await playSteps(stage, story.slice(0, 3), signal);
     await takeDemo(page);
-    await play(stage, 3, 4);
+    await playSteps(stage, story.slice(3, 4), signal);
     await page.setViewportSize({ width: 800, height: 900 });
     await takeChat(page);
   } finally {

@@ -3,13 +3,13 @@ import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { demoStory } from "../../../simulator/story/demo-story.ts";
 import { gateStep } from "../../../simulator/story/gate-step.ts";
-import { playStory, type StoryStep } from "../../../simulator/story/play-story.ts";
+import type { StoryStep } from "../../../simulator/story/play-story.ts";
 import { sickAppSteps } from "../../../simulator/story/sick-app-steps.ts";
 import { slackText } from "../../../simulator/story/slack-message.ts";
 import { demo } from "../../../src/commands/demo.ts";
 import { type Stage, startStage } from "../../../src/commands/demo/start-stage.ts";
-import { patienceMs } from "../../patience.ts";
 import { startChromium } from "./chromium.ts";
+import { playSteps } from "./play-steps.ts";
 
 const screens = [
   { width: 390, height: 844 },
@@ -35,9 +35,7 @@ afterAll(async () => {
   await stage.close();
 });
 
-async function play(steps: readonly StoryStep[]): Promise<void> {
-  await playStory(stage.world, steps, { onStep: (title) => stage.page?.step(title), patienceMs, signal: stop.signal });
-}
+const play = (steps: readonly StoryStep[]) => playSteps(stage, steps, stop.signal);
 
 async function shows(place: Locator, text: string | RegExp): Promise<void> {
   await expect.poll(async () => (await place.allInnerTexts()).join(" ").replaceAll(/\s+/g, " ")).toMatch(text);
