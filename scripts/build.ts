@@ -55,6 +55,12 @@ function atItsPlace(path: string, text: string): string {
     .replaceAll("import.meta.filename", `(import.meta.dirname + "/${place}")`);
 }
 
+/**
+ * V8 keeps the text of each loaded file, and takes two bytes for every character of a file that has a single "→". So such characters
+ * are written as escapes. Names and lines stay, so that a stack trace can be read.
+ */
+const asciiOnly = { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } };
+
 await rm(dist, { recursive: true, force: true });
 const { output } = await build({
   cwd: root,
@@ -64,7 +70,7 @@ const { output } = await build({
   plugins: [modules],
   // The only calls of `eval` are in a dependency's Redis code, which never runs.
   checks: { eval: false },
-  output: { dir: "dist/src", format: "esm", comments: false },
+  output: { dir: "dist/src", format: "esm", comments: false, minify: asciiOnly },
 });
 const packages = await bundledPackages([...output.flatMap((it) => (it.type === "chunk" ? it.moduleIds : [])), ...board.sources]);
 for (const file of ["app.yml", "bin/node-flags"]) await cp(join(root, file), join(dist, file));

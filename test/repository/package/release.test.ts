@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
@@ -69,6 +69,16 @@ test("the workflow joins both images under one tag", async () => {
     manifests: readonly { platform: { architecture: string } }[];
   };
   expect(manifests.map((it) => it.platform.architecture).toSorted()).toEqual(["amd64", "arm64"]);
+});
+
+test("V8 needs one byte for a character of nearly all the program's text", async () => {
+  const folder = emptyFolder();
+  await typeWell(["tar", "-xf", released("signalman-VERSION.tgz")], { folder });
+  const texts = globSync(join(folder, "package/dist/src/*.js")).map((it) => readFileSync(it, "utf8"));
+  const lengthOf = (some: readonly string[]) => some.reduce((sum, it) => sum + it.length, 0);
+  // The build cannot escape a character in a tagged template, so one small file keeps one.
+  const wide = texts.filter((it) => /[\u0100-\uffff]/.test(it));
+  expect(lengthOf(wide) / lengthOf(texts)).toBeLessThan(0.01);
 });
 
 test("the checksums hold", async () => {
