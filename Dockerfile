@@ -1,6 +1,6 @@
 # Signalman's image: Node, and the bundle that `scripts/build.ts` builds. It needs no node_modules.
 # Every command runs on the builder's own processor, so an image for another one needs no emulation.
-# The defaults are for older builders, which set neither BUILDPLATFORM nor TARGETARCH.
+# The defaults are for older builders, which do not set BUILDPLATFORM, TARGETPLATFORM or TARGETARCH.
 FROM --platform=${BUILDPLATFORM:-linux/amd64} node:24.24.0-slim AS git
 ARG TARGETARCH
 WORKDIR /signalman
@@ -21,7 +21,8 @@ COPY simulator/ simulator/
 # The link src/main.ts keeps older manifests working, which start the program by that name.
 RUN node scripts/build.ts && ln -s main.js dist/src/main.ts
 
-FROM node:24.24.0-slim
+# Without a platform here, buildah keeps that of the stage before, and an image for arm64 gets the Node for amd64.
+FROM --platform=${TARGETPLATFORM:-linux/amd64} node:24.24.0-slim
 WORKDIR /signalman
 # DNS lookups may use half of the thread pool, and an unanswered lookup blocks its thread for about 20 s.
 # With Node's default of 4 threads, two such receivers would block all others.

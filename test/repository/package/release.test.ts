@@ -62,6 +62,14 @@ test.each([
   expect(readFileSync(join(folder, "usr/bin/git")).readUInt16LE(18)).toBe(machine);
 });
 
+test("each processor's image begins with a base of its own, which has its Node", async () => {
+  const baseOf = async (file: string) => {
+    const text = await typeWell(["tar", "-xOf", released(file), "manifest.json"], inRoot);
+    return (JSON.parse(text) as [{ Layers: [string] }])[0].Layers[0];
+  };
+  expect(await baseOf("signalman-image-VERSION-arm64.tar")).not.toBe(await baseOf("signalman-image-VERSION.tar"));
+});
+
 test("the workflow joins both images under one tag", async () => {
   await typeWell(["bash", "-ec", publishingStep("Join the images of both processors")], inRoot);
   onTestFinished(async () => void (await typeWell(["buildah", "manifest", "rm", "signalman-release"], inRoot)));
