@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { KnownGit } from "../../../src/core/git/known-git.ts";
 import { KnownCommits } from "../../../src/core/git/known-commits.ts";
 import type { CommitNode } from "../../../src/core/git/relation.ts";
+import { isNight } from "../../night.ts";
 import { GitGraphs } from "./git-graph.ts";
 import { randomHistories } from "./random-history.ts";
 
@@ -10,6 +11,7 @@ let graphs: GitGraphs;
 beforeAll(() => (graphs = new GitGraphs()));
 afterAll(() => graphs.remove());
 
+const numRuns = isNight ? 60 : 20;
 const picks = fc.array(fc.tuple(fc.nat(), fc.nat()), { minLength: 1, maxLength: 4 });
 const pairsOf = (history: readonly CommitNode[], picked: readonly (readonly [number, number])[]) =>
   picked.map(([base, head]) => ({
@@ -26,7 +28,7 @@ describe("which commit is newer, on random histories with merges, criss-cross, o
       commits.add(history);
       for (const pair of pairsOf(history, picked)) expect(commits.relation(pair)).toBe(git.relation(pair));
     });
-    fc.assert(property, { numRuns: 60 });
+    fc.assert(property, { numRuns });
   });
 
   test("conclusions from comparisons, in any order, never contradict git", () => {
@@ -44,7 +46,7 @@ describe("which commit is newer, on random histories with merges, criss-cross, o
       for (const pair of pairsOf(history, wanted))
         expect(["unknownYet", git.relation(pair)]).toContain(known.relation({ repository, ...pair }, 0));
     });
-    fc.assert(property, { numRuns: 60 });
+    fc.assert(property, { numRuns });
   });
 
   test("the histories cover all four relations", () => {

@@ -112,7 +112,7 @@ function sequenceViolations(world: StreamWorld): string[] {
 }
 
 const seeds = Array.from({ length: 3_000 }, (_, index) => index + 1);
-const allOf = (rule: Rule) => seeds.slice(0, isNight ? Infinity : 300).flatMap((seed) => play(seed, rule));
+const allOf = (rule: Rule) => seeds.slice(0, isNight ? Infinity : 100).flatMap((seed) => play(seed, rule));
 const breaksWith = (forget: (state: DeliveryState) => void) =>
   seeds.some((seed) => play(seed, sampleRule("webhook"), forget).length > 0);
 
