@@ -2,7 +2,7 @@ import { afterSend } from "./reports/after-send.ts";
 import { judgeWithMore, takeDueWakes } from "./reconcile/await-more.ts";
 import { type DeliveryInput, dueMs as deliveryDueMs, dueEffects, take as takeDelivery } from "./delivery/step.ts";
 import { takeWorkloadAnswer } from "./reconcile/explain-judgements.ts";
-import { isOfCluster } from "./reports/events/cluster-news.ts";
+import { isOfCluster } from "./reports/events/news-identity.ts";
 import { checkClusters, noteClusterChange } from "./reconcile/check-clusters.ts";
 import { touchClusters } from "./state/cluster-watch.ts";
 import type { Note } from "./delivery/stream/effect.ts";

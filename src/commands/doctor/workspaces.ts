@@ -8,7 +8,7 @@ import type { CoreState } from "../../core/state/core-state.ts";
 import { type Finding, counted } from "./finding.ts";
 import type { Remedies } from "./remedies.ts";
 import type { JudgedGitRepo, Placed, Survey } from "./survey.ts";
-import { stageOfCluster } from "../../core/reports/events/cluster-news.ts";
+import { stageOfCluster } from "../../core/reports/events/cluster-apps.ts";
 
 export interface StageAndWhy {
   /** "" if nothing names it. */

@@ -39,7 +39,9 @@ export function sampleTrials(
   const resolution = resolveRules(placed);
   const resolved = (namespaces.size === 0 ? [defaultNamespace] : [...namespaces]).map((namespace) => {
     const { rules: ofGitRepo, problems } = sampleRules(resolution, sampleGitRepo(namespace));
-    const rules = clusterEvents.some((it) => it === event) ? resolution.clusterRulesOf(namespace) : ofGitRepo;
+    const ofReceivers = resolution.clusterReceiversOf(namespace).flatMap((all) => all.flatMap((it) => it.rules));
+    const ofClusters = [...new Set([...resolution.clusterRulesOf(namespace), ...ofReceivers])];
+    const rules = clusterEvents.some((it) => it === event) ? ofClusters : ofGitRepo;
     const trials = rules.map((rule) => {
       const plain = onItsHost(messageOf({ event, namespace, rule }, settings), { settings, account: rule.account });
       const sample: Message = event === "GitRepoReady" && mayReadEndsFailure(rule) ? { ...plain, endsFailure: true } : plain;

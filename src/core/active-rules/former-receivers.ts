@@ -1,4 +1,8 @@
-import { type AlertedReceiver, forgetAlerted, noteAlerted, receiverKey, receiverOf } from "../delivery/stream/alerted.ts";
+import { escalationsMax } from "../app/extent.ts";
+import { findHeir, passOnReceivers } from "../delivery/sending/alert-ends.ts";
+import type { Part } from "../delivery/sending/joining.ts";
+import { type AlertedReceiver, forgetAlerted, isEnd, levelsKey, noteAlerted } from "../delivery/stream/alerted.ts";
+import { receiverKey, receiverOf } from "../delivery/stream/alerted.ts";
 import { finishByRule, followRule } from "../delivery/stream/attachment.ts";
 import { alertCleanupIdentityOf, isAlertCleanup } from "../delivery/stream/cleanup-identity.ts";
 import { beginOrphanhood } from "../delivery/stream/orphanhood.ts";
@@ -7,28 +11,34 @@ import { type DeliveryState, addStream, markUnsaved } from "../delivery/stream/s
 import { type StreamState, newStream, streamKey } from "../delivery/stream/stream.ts";
 import { adoptThread } from "../delivery/stream/thread.ts";
 import { isWebhook } from "../destination/kinds.ts";
+import { isPager, isSameReceiver } from "../destination/receiver.ts";
+import { isSameValue } from "../fleet/same-record.ts";
 import type { Message } from "../message/message.ts";
 import { isFailure } from "../message/webhook/webhook-thread.ts";
 import type { Rule } from "../notification/rule.ts";
-import { parseNotification } from "../notification/schema/parse-notification.ts";
-import { apiVersion } from "../notification/schema/schema.ts";
 import type { CoreEffect } from "../state/core-effect.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { keyOf } from "../state/notification-set.ts";
-import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
-import { escalationsMax } from "../app/extent.ts";
+import { describeReceiver, formerRule } from "../state/former-rule.ts";
+import { secretsOf } from "../state/secret-needs.ts";
 
-// An override can give a stream another receiver while an alert is open. The former receiver would then wait for ever. So a stream
-// remembers who got its failure, and each former receiver gets a copy of the end. The copy has a cleanup stream of its own, so that
-// neither receiver can delay the other.
+// An edit, or a label of a GitRepo or a cluster, can give a stream another receiver while an alert is open. The former receiver
+// would then wait for ever. So a stream remembers who got its failure, and each former receiver gets a copy of the end. The copy
+// has a cleanup stream of its own, so that neither receiver can delay the other.
 
-/** Remembers the receiver of a failure that has arrived, or may have. `effects` are those of the send's outcome. */
-export function noteAlerts({ delivery }: CoreState, effects: readonly CoreEffect[], now: number): void {
+/** Remembers the receiver of a failure that has arrived, or may have, until its end has. `effects` are those of a send's outcome. */
+export function noteAlerts(state: CoreState, effects: readonly CoreEffect[], now: number): void {
   for (const note of effects.flatMap((it) => (it.kind === "note" ? it.note : []))) {
     if (note.kind !== "delivered" && note.kind !== "unknown") continue;
-    const stream = delivery.streams.get(note.stream);
-    if (stream !== undefined && isFailure(note.message) && !isEnd(note.message))
-      remember(delivery, { stream, rule: note.rule }, now);
+    const stream = state.delivery.streams.get(note.stream);
+    if (stream === undefined) continue;
+    if (isEnd(note.message)) {
+      // An alert with several keys has as many ends in a row.
+      if (note.kind === "delivered" && !isEnd(stream.queue[0])) forgetAlerted(stream);
+    } else if (isFailure(note.message)) {
+      remember(state.delivery, { stream, rule: note.rule }, now);
+      // The stream has lost its rule while the failure was in flight.
+      if (stream.orphanedFor === "unreported") state.checksAllForOrphans = true;
+    }
   }
 }
 
@@ -37,16 +47,28 @@ export function endFormerAlerts(state: CoreState, effects: readonly CoreEffect[]
   for (const { stream: key, message, rule } of effects.flatMap((it) => (it.kind === "send" ? (it.send.parts ?? it.send) : []))) {
     const stream = state.delivery.streams.get(key);
     if (stream?.alerted !== undefined && isEnd(message) && !isAlertCleanup(stream.identity))
-      copyEnds(state, { stream, rule }, now);
+      copyEnds(state, { stream, rule, message }, now);
   }
 }
 
-/** 0.4.0 did not store who got a failure. So before a Notification changes, its present receivers are taken for them. */
+/**
+ * 0.4.0 did not store who got a failure, and 0.5.0 stored only the overrides. So before a Notification changes, its present
+ * receivers complete these records.
+ */
 export function assumeAlerted({ delivery }: CoreState, now: number): void {
   for (const stream of delivery.streams.values()) {
-    const { rule, alerted, hasOpenFailure, acknowledged, queue } = stream;
-    const isOpen = queue.length === 0 && (hasOpenFailure || acknowledged?.event === "ClusterOffline");
-    if (isOpen && rule !== null && alerted === undefined) remember(delivery, { stream, rule }, now);
+    const { rule, identity, alerted, hasOpenFailure, acknowledged, queue, sequence } = stream;
+    const isOpen = sequence > 0 && queue.length === 0 && (hasOpenFailure || acknowledged?.event === "ClusterOffline");
+    if (!isOpen || rule === null || rule.isFormer === true) continue;
+    const present = receiverOf(rule, identity);
+    const isIncomplete = (it: AlertedReceiver) =>
+      (it.pager ?? it.isMessageOnly ?? it.target) === undefined && isSameValue(it.overrides, present.overrides);
+    if (alerted !== undefined && (present.pager === undefined || !alerted.some(isIncomplete))) continue;
+    forgetAlerted(
+      stream,
+      alerted?.filter((it) => !isIncomplete(it)),
+    );
+    remember(delivery, { stream, rule }, now);
   }
 }
 
@@ -56,49 +78,69 @@ export function renewFormerRule(state: CoreState, cleanup: StreamState): void {
   if (receiver !== undefined) finishByRule(cleanup, formerRule(state, cleanup, receiver) ?? null);
 }
 
-interface Sending {
-  readonly stream: StreamState;
-  readonly rule: Rule;
-}
-
-function isEnd({ endsFailure, event }: Message): boolean {
-  return endsFailure === true || event === "ClusterOnline";
-}
+type Sending = Pick<Part, "stream" | "rule">;
 
 function remember(delivery: DeliveryState, { stream, rule }: Sending, now: number): void {
   // A failed status stays true of its commit, so it waits for no end.
   if (!isWebhook(rule.config) || rule.config.perCommit === true) return;
-  noteAlerted(stream, { ...receiverOf(rule), thread: stream.thread ?? undefined });
+  noteAlerted(stream, describeReceiver(stream, rule));
   markUnsaved(delivery, stream, { isUrgent: false, now });
 }
 
-function copyEnds(state: CoreState, { stream, rule }: Sending, now: number): void {
-  // An alert with several keys has as many ends in a row.
-  const ends = stream.queue.slice(0, 1 + escalationsMax).filter(isEnd);
-  const served = new Set([addressOf(rule)]);
+/** The present receiver stays in `alerted` until it has the end, because it can be replaced before a retry. */
+function copyEnds(state: CoreState, part: Part, now: number): void {
+  const { stream, rule } = part;
+  const presentLevels = levelsKey(receiverOf(rule, stream.identity));
+  const [kept, served]: [AlertedReceiver[], Rule[]] = [[], []];
   for (const receiver of stream.alerted ?? []) {
-    const former = receiverKey(receiver) === receiverKey(receiverOf(rule)) ? undefined : formerRule(state, stream, receiver);
-    if (former === undefined || served.has(addressOf(former))) continue;
-    served.add(addressOf(former));
-    const cleanup = openCleanup(state.delivery, { stream, rule: former, receiver }, now);
-    // The copy keeps its sequence number, which follows that of the failure.
-    for (const end of ends) if (former.events.has(end.event)) append(cleanup, { ...end, id: "" });
-    state.delivery.active.add(cleanup);
-    markUnsaved(state.delivery, cleanup, { isUrgent: true, now });
+    const isEdited = levelsKey(receiver) === presentLevels;
+    const former = isEdited && receiver.isMessageOnly === true ? rule : formerRule(state, stream, receiver);
+    if (former === undefined || isSameReceiver(former.config, rule.config)) kept.push(receiver);
+    else if (!served.some((it) => isSameReceiver(it.config, former.config)) && !(isEdited && mayLeak(former, rule))) {
+      served.push(former);
+      sendCopies(state.delivery, { ...part, rule: former, receiver }, now);
+    }
   }
-  forgetAlerted(stream);
+  forgetAlerted(stream, kept);
 }
 
-/** What tells two receivers apart. A pager has one URL for all its services, and a key for each. */
-function addressOf({ config }: Rule): string {
-  return isWebhook(config) ? JSON.stringify([config.urlSecret ?? config.url, config.query, config.channel, config.auth]) : "";
+/** True if the destination has moved to another server and kept a Secret, which may hold the new server's token by now. */
+function mayLeak({ config: former }: Rule, { config: present }: Rule): boolean {
+  if (!isWebhook(former) || !isWebhook(present)) return false;
+  const serverOf = ({ url, urlSecret }: typeof former) => urlSecret ?? URL.parse(url)?.origin;
+  const credentialsOf = (webhook: typeof former) => secretsOf({ key: "", webhook: { ...webhook, urlSecret: null } });
+  const isShared = credentialsOf(former).some((one) => credentialsOf(present).some((other) => isSameValue(one, other)));
+  return isShared && !isSameValue(serverOf(former), serverOf(present));
 }
 
-function openCleanup(
-  state: DeliveryState,
-  { stream, rule, receiver }: Sending & { receiver: AlertedReceiver },
-  now: number,
-): StreamState {
+interface Copying extends Part {
+  readonly receiver: AlertedReceiver;
+}
+
+function sendCopies(state: DeliveryState, copying: Copying, now: number): void {
+  const { stream, rule, receiver } = copying;
+  const firstOther = stream.queue.findIndex((it) => !isEnd(it));
+  for (const end of stream.queue.slice(0, firstOther === -1 ? 1 + escalationsMax : firstOther)) {
+    // A chat gets each end. A pager that was replaced by it still waits for the last member of a shared alert.
+    const heir = isPager(rule.config) ? findHeir(state, { stream, message: end }) : undefined;
+    const event = eventFor(rule, end);
+    if (heir !== undefined) passOnReceivers(state, { receivers: [receiver], heir }, now);
+    if (heir !== undefined || event === undefined) continue;
+    const cleanup = openCleanup(state, copying, now);
+    // The copy keeps its sequence number, which follows that of the failure.
+    append(cleanup, { ...end, event, id: "" });
+    state.active.add(cleanup);
+    markUnsaved(state, cleanup, { isUrgent: true, now });
+  }
+}
+
+/** If a new version ends the failure, a receiver that asks only for recoveries gets AppRecovered. */
+function eventFor({ events }: Rule, { event }: Message): Message["event"] | undefined {
+  const isFix = event === "AppDeployed" || event === "AppRolledBack";
+  return [event, ...(isFix ? (["AppRecovered"] as const) : [])].find((it) => events.has(it));
+}
+
+function openCleanup(state: DeliveryState, { stream, rule, receiver }: Copying, now: number): StreamState {
   const delivery = state.deliveryOf.get(stream.key);
   if (delivery === undefined) throw new Error(`stream ${stream.key} is not in any Delivery`);
   const identity = alertCleanupIdentityOf(stream.identity, receiverKey(receiver));
@@ -112,28 +154,4 @@ function openCleanup(
   // A vacant stream sends its queue, and is then forgotten.
   beginOrphanhood(cleanup, "vacant", now);
   return cleanup;
-}
-
-/** Applies the remembered overrides to the present default. They get no more of its secrets or grants than a Notification would. */
-function formerRule(
-  { notifications: { resolution } }: CoreState,
-  stream: StreamState,
-  receiver: AlertedReceiver,
-): Rule | undefined {
-  const { notification, gitRepoNamespace: namespace, gitRepoName: name } = stream.identity;
-  const [end] = stream.queue;
-  const top = resolution.levels.in(namespace).filter((it) => !receiver.isAdded && keyOf(it.identity) === keyOf(notification));
-  const overrides = receiver.overrides.flatMap((it, index) => {
-    // Of two overrides, the first was the workspace's. `rulesUnder` asks only whether a level selects all GitRepos or some.
-    const selection = index === 0 ? {} : { gitRepos: { names: ["some"] } };
-    const spec = { overrides: notification.name, ...selection, destinations: [it.written] };
-    const parsed = parseNotification({ apiVersion, kind: "Notification", metadata: { namespace, name: it.name }, spec });
-    return parsed.kind === "valid" ? parsed.notification : [];
-  });
-  if (end === undefined || overrides.length < receiver.overrides.length) return undefined;
-  const gitRepo = { ...end.gitRepo, namespace, name, labels: {} };
-  const { rules } = resolution.rulesUnder([...top, ...overrides], gitRepo);
-  // A target that only an override had is gone with it.
-  const [rule] = [end.target, ""].flatMap((target) => rules.filter((it) => isRuleOf(it, { ...stream.identity, target })));
-  return rule !== undefined && isWebhook(rule.config) ? { ...rule, order: "every" } : undefined;
 }

@@ -4,7 +4,6 @@ import { endApps } from "../reports/apps/app-removal.ts";
 import { appStreamRule } from "../reports/apps/app-records.ts";
 import { asksForBehind } from "../reports/events/behind-news.ts";
 import { asksForBundles } from "../reports/events/bundle-news.ts";
-import { isOfCluster } from "../reports/events/cluster-news.ts";
 import type { CoreState } from "../state/core-state.ts";
 import type { Knowledge } from "../state/knowledge.ts";
 import { knowledgeOf } from "../state/knowledge-of.ts";
@@ -19,6 +18,7 @@ import {
   behindSubject,
   bundlePrefix,
   gitRepoSubject,
+  isOfCluster,
   pollingSubject,
   untargetedPrefix,
 } from "../reports/events/news-identity.ts";
@@ -42,6 +42,9 @@ import { finishByRule } from "../delivery/stream/attachment.ts";
 import { withStageHistories } from "./stage-histories.ts";
 import { withAppNames } from "../state/app-names.ts";
 import { endUntargeted } from "../reports/apps/untargeted-news.ts";
+import { hasPaged } from "../delivery/stream/alerted.ts";
+import { isPager } from "../destination/receiver.ts";
+import { ruleForEnd } from "../state/former-rule.ts";
 import { renewFormerRule } from "./former-receivers.ts";
 
 /**
@@ -94,21 +97,43 @@ function check(
   const reason = orphanedFor(state, stream, gitRepos);
   if (reason === null) return resumeIfRecreated(state, stream, now);
   if (reason === "removed") reportDeletion(state, stream, now);
-  if (reason === "unreported") {
-    const rule = ruleOfLostTarget(state, stream, gitRepos);
-    reportFailureGone(state.delivery, { stream, rule, isStillDeployed: true }, now);
-    endApps(state.delivery, { stream, rule, reason }, now);
-    endUntargeted(state.delivery, { stream, rule, isResolved: false }, now);
-  }
-  orphan(state.delivery, { stream, reason, knowledge: knowledgeIn(state, stream, now) }, now);
+  const leftFor = reason === "unreported" ? endUnreported(state, { stream, gitRepos }, now) : reason;
+  orphan(state.delivery, { stream, reason: leftFor, knowledge: knowledgeIn(state, stream, now) }, now);
+}
+
+/**
+ * Queues the last messages of a stream that has lost its rule. Any receiver gets them if only the target is gone, and a pager
+ * always. Returns "vacant" if the stream must send its whole queue, because a pager waits for a resolve.
+ */
+function endUnreported(
+  state: CoreState,
+  { stream, gitRepos }: { stream: StreamState; gitRepos: readonly GitRepoRecord[] },
+  now: number,
+): Orphaned {
+  const pager = pagerToResolve(state, stream);
+  const rule = pager ?? ruleOfLostTarget(state, stream, gitRepos);
+  const reason = pager === null ? "unreported" : "vacant";
+  reportFailureGone(state.delivery, { stream, rule, isStillDeployed: true }, now);
+  endApps(state.delivery, { stream, rule, reason }, now);
+  endUntargeted(state.delivery, { stream, rule, isResolved: false }, now);
+  return reason;
+}
+
+/** The rule of the pager that has an alert of the stream's apps open; null if there is none, or it is suspended. */
+function pagerToResolve(state: CoreState, stream: StreamState): Rule | null {
+  const { identity } = stream;
+  const isAboutApps = isAppStream(identity) || identity.subject.startsWith(untargetedPrefix);
+  const rule = isAboutApps && hasPaged(stream) ? ruleForEnd(state, stream) : undefined;
+  return rule !== undefined && isPager(rule.config) && !rule.suspended ? rule : null;
 }
 
 /** Queues the last messages of a stream whose GitRepo was deleted. Call it before `orphan`, which overwrites `orphanedFor`. */
 function reportDeletion(state: CoreState, stream: StreamState, now: number): void {
-  const isUnwanted = hadNoListener(stream);
+  const pager = pagerToResolve(state, stream);
+  const isUnwanted = hadNoListener(stream) && pager === null;
   const isNews = stream.orphanedFor !== "removed" && !isUnwanted;
   if (isUnwanted) withdrawWaiting(stream);
-  const rule = ruleForDeletedGitRepo(state, stream);
+  const rule = stream.rule?.isFormer === true && pager !== null ? pager : (ruleForDeletedGitRepo(state, stream) ?? pager);
   setFinalRule(rule && isAppStream(stream.identity) ? appStreamRule(rule) : rule, stream);
   if (!isUnwanted) endApps(state.delivery, { stream, rule, reason: "removed" }, now);
   if (isNews) endUntargeted(state.delivery, { stream, rule, isResolved: false }, now);

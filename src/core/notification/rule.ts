@@ -114,6 +114,10 @@ export interface Rule {
   /** Where the name of the rule's marks is written. Absent for a default name. */
   readonly namedAt?: Origin;
   readonly config: DestinationConfig;
+  /** For a pager: the fields that made `config` and `events`, with all levels merged. An open alert keeps them (`AlertedReceiver`). */
+  readonly pager?: { readonly events?: readonly string[] | undefined; readonly webhook?: object | undefined };
+  /** Set if the rule is no longer in effect, and only resolves what it has opened (core/state/former-rule.ts). */
+  readonly isFormer?: true;
   /** The account for requests to the git host; null for Signalman's own account, and for a webhook. */
   readonly account: HostAccount | null;
   /** The web pages of the GitRepo's server. Absent if they are not known, and for a public server. */

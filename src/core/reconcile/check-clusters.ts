@@ -1,7 +1,7 @@
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import type { ClusterRecord, FleetRecord, RecordChange } from "../fleet/record.ts";
-import { findingApps } from "../reports/events/cluster-apps.ts";
-import { reportClusters, stageOfCluster } from "../reports/events/cluster-news.ts";
+import { findingApps, stageOfCluster } from "../reports/events/cluster-apps.ts";
+import { reportClusters } from "../reports/events/cluster-news.ts";
 import { type Hearing, allowedSilences, hearingsOf, togetherMs } from "../reports/events/silences.ts";
 import { type ClusterSeries, touchClusters } from "../state/cluster-watch.ts";
 import type { CoreState } from "../state/core-state.ts";

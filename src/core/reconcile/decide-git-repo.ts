@@ -28,6 +28,7 @@ import { dropStandIns, trackWithStandIns } from "./deleted-bundles.ts";
 import { followUntargeted } from "./untargeted.ts";
 import { reportUntargeted } from "../reports/apps/untargeted-news.ts";
 import { asksForApps } from "../delivery/stream/told-apps.ts";
+import { followMutedAlerts } from "./follow-muted-alerts.ts";
 import { report } from "../reports/report.ts";
 
 /**
@@ -67,7 +68,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   cancelRelabellingWakes(state, seen);
   state.references.forget(uid);
   const { view, memory, wakeAtMs: absenceWakeAtMs } = followGitRepo(state, seen, now);
-  const rules = rulesInOrder(state, view);
+  const { rules, muted } = rulesInOrder(state, view);
   const judging = new Judging(state, { view, memory, rules }, now);
   const gaugeWakeAtMs = followFailingApps(state, { gitRepo, memory, judging }, now);
   // Only one stream stores the memory. Otherwise each step of the rollout would write every Delivery.
@@ -99,6 +100,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
     state.isReportDue ||= considered.isReportDue;
     wakeAtMs = Math.min(wakeAtMs, considered.wakeAtMs);
   }
+  wakeAtMs = Math.min(wakeAtMs, followMutedAlerts(state, { gitRepo, rules, muted, judging }, now));
   state.workloads?.sweep(uid, now);
   const members = grouped.map((it, index) => ({ ...it, memory: index === 0 ? kept : "" }));
   takeMember(state, gitRepo, members);
@@ -127,13 +129,13 @@ function pauseMsOf({ bundleDeployments }: GitRepoView): number {
   return Math.floor(bundleDeployments.size / 100) * judgePauseMs;
 }
 
-/** The GitRepo's rules that are not muted. Histories come last, because they show what the gates have found. */
-function rulesInOrder(state: CoreState, view: GitRepoView): readonly Rule[] {
+/** The GitRepo's rules, apart from the muted ones. Histories come last, because they show what the gates have found. */
+function rulesInOrder(state: CoreState, view: GitRepoView): { rules: readonly Rule[]; muted: readonly Rule[] } {
   const { gitRepo } = view;
   const all = withStageHistories(state, view, rulesOf(state, gitRepo));
   noteStageHistories(state, gitRepo, all);
-  const rules = all.filter((rule) => !isMutedFor(rule, gitRepo));
-  return rules.sort((one, other) => Number(isHistory(one)) - Number(isHistory(other)));
+  const { rules = [], muted = [] } = Object.groupBy(all, (rule) => (isMutedFor(rule, gitRepo) ? "muted" : "rules"));
+  return { rules: rules.sort((one, other) => Number(isHistory(one)) - Number(isHistory(other))), muted };
 }
 
 /** Reports the GitRepo's events that are not about its rollout. */

@@ -1,3 +1,4 @@
+import type { AppIdentity } from "../app/apps-on.ts";
 import type { ClusterRecord } from "../fleet/record.ts";
 import type { Stage } from "../verdict/stage.ts";
 
@@ -21,8 +22,8 @@ export interface ClusterWatch {
   gauge: ClusterGauge;
 }
 
-/** The names of a cluster's apps, by the uid of their GitRepo. */
-export type AppsByGitRepo = ReadonlyMap<string, readonly string[]>;
+/** A cluster's apps, by the uid of their GitRepo. */
+export type AppsByGitRepo = ReadonlyMap<string, readonly AppIdentity[]>;
 
 export interface Departure {
   readonly cluster: ClusterRecord;

@@ -68,11 +68,11 @@ test("alerts that were opened singly, by a copied recipe, end under their own ke
   expect((await callsAfterRecoveryOf(it, ...four)).sort()).toEqual(four.map((app) => `ended ${app}`));
 });
 
-test("a muted member keeps the alert open until it is heard to be well", async () => {
+test("a muted member does not keep the alert of the others open", async () => {
   await using it = await startOutage();
   it.fleet.annotateGitRepo("shop", { "signalman.dev/suspend": "true" });
   await it.stage.restart();
-  expect(await callsAfterRecoveryOf(it, "cart", "mail", "pay")).toEqual([open]);
+  expect(await callsAfterRecoveryOf(it, "cart", "mail", "pay")).toEqual([ended]);
   it.fleet.annotateGitRepo("shop", { "signalman.dev/suspend": "false" });
   expect(await callsAfterRecoveryOf(it, "shop")).toEqual([ended]);
 });

@@ -95,7 +95,7 @@ test.each([
     ["GitRepoReady", "GitRepoDegraded", "GitRepoReady"],
   ]);
   expect(world.writes.filter((it) => it.method === "POST")).toHaveLength(1);
-  expect(world.stage.reports.get(after)).toMatchObject({ problems: [], streams: { total: 3 } });
+  expect(world.stage.reports.get(after)).toMatchObject({ problems: [], streams: { total: 4 } });
 });
 
 test.each(["all", "shop"])("while /%s is down, the other receiver gets its end, and a restart loses neither", async (down) => {
@@ -125,13 +125,13 @@ test("an alert that was stored without its receiver ends there too", async () =>
   expect(world.told("all")).toEqual(["trigger", "resolve"]);
 });
 
-test("an address that was edited gets nothing more", async () => {
+test("a pager whose address was edited still gets its resolve", async () => {
   await using world = await start();
   await world.stage.notify("hook-shop", of("shop", { destinations: [pagerAt("mistake")] }));
   await world.setHealthy("shop", false);
   await world.stage.notify("hook-shop", toShop);
   await world.setHealthy("shop", true);
-  expect([world.told("mistake"), world.told("shop")]).toEqual([["trigger"], ["resolve"]]);
+  expect([world.told("mistake"), world.told("shop")]).toEqual([["trigger", "resolve"], ["resolve"]]);
 });
 
 test("the ends of a rollout, a bundle and a cluster reach the former receiver in their own streams", async () => {

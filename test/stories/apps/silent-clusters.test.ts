@@ -108,7 +108,7 @@ describe("nobody is surprised", () => {
 
   test.each([
     [{ when: 'production && app.namespace == "payments"' }, 0],
-    [{ when: 'production && app.name != "legacy"' }, 0],
+    [{ when: 'production && app.name != "legacy"' }, 1],
     [{ when: 'production && (cluster != null || app.name != "legacy")' }, 1],
     [{ when: "production" }, 1],
   ])("by a chat with %j, which gets %i messages and no error", async (fields, count) => {

@@ -19,7 +19,8 @@ import { joinedMessage } from "../../message/chat/joined-message.ts";
 import { causeOf } from "../stream/siblings.ts";
 import { turnOfNews } from "./joined-news.ts";
 import { awaitsSiblings } from "./expected-siblings.ts";
-import { type Part, type Turn, endOfAlert, joinsFor, partsWith, routeOf } from "./joining.ts";
+import { type Part, type Turn, joinsFor, partsWith, routeOf } from "./joining.ts";
+import { turnOfAlert } from "./alert-ends.ts";
 import { leaveToSibling } from "./learn.ts";
 
 /**
@@ -69,7 +70,7 @@ const siblingsPollMs = 1_000;
 
 /** Lets a stored message wait for its siblings, or leaves the end of an alert to them. */
 function heedSiblings(state: DeliveryState, stream: StreamState, now: number): "kept" | "left" {
-  if (causeOf(stream.queue[0]) === undefined || pausedUntilMs(stream) > now) return "kept";
+  if ((causeOf(stream.queue[0]) ?? stream.rule?.pager) === undefined || pausedUntilMs(stream) > now) return "kept";
   const part = storedIn(state, stream);
   if (part === undefined) return "kept";
   const turn = turnOf(state, part, now);
@@ -79,8 +80,8 @@ function heedSiblings(state: DeliveryState, stream: StreamState, now: number): "
 }
 
 function turnOf(state: DeliveryState, part: Part, now: number): Turn {
-  const ofEnd = endOfAlert(state, part);
-  if (ofEnd !== "send") return ofEnd;
+  const ofAlert = turnOfAlert(state, part, now);
+  if (ofAlert !== "send" || causeOf(part.message) === undefined) return ofAlert;
   const isOnItsWay = (it: StreamState) => it.queue.length > 0 && !isSilenced(it) && (isUnstored(it) || isToBeJudged(state, it));
   if (part.message.sharedNews !== undefined) return turnOfNews(state, { ...part, isOnItsWay }, now);
   return awaitsSiblings(state, { stream: part.stream, isOnItsWay }, now) ? "wait" : "send";

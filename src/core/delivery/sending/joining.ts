@@ -5,15 +5,14 @@ import { templateContext } from "../../message/event-document.ts";
 import type { Message } from "../../message/message.ts";
 import { joinsOf, joinsOfNews } from "../../notification/presets/joins.ts";
 import type { Preset } from "../../notification/presets/preset.ts";
-import { isCleanup } from "../stream/cleanup-identity.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { isTemplate } from "../../template/is-template.ts";
 import { renderField } from "../../template/render-field.ts";
 import { TemplateError } from "../../template/template-problem.ts";
-import { type SharedAlert, type SiblingWait, causeOf, keysOf, siblingNames } from "../stream/siblings.ts";
+import { type SharedAlert, type SiblingWait, causeOf, siblingNames } from "../stream/siblings.ts";
 import type { DeliveryState } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
-import { appPrefix, isAppStream } from "../stream/told-apps.ts";
+import { appPrefix } from "../stream/told-apps.ts";
 import { areTogether, expectedSiblings, hasSiblingBehind } from "./expected-siblings.ts";
 import { type AppNews, alertKeyOf } from "../../message/app-news.ts";
 
@@ -22,7 +21,7 @@ import { type AppNews, alertKeyOf } from "../../message/app-news.ts";
  * stream, which keeps its order and its delivery. Only two things are shared:
  *
  * - One request carries the first messages of several streams (`partsWith`).
- * - Several streams give their alert one key (`alertToShare`), and only the last end is sent (`endOfAlert`).
+ * - Several streams give their alert one key (`alertToShare`), and only the last end is sent (alert-ends.ts).
  */
 
 /** A stream's first message. */
@@ -117,7 +116,7 @@ function kindOf({ message, stream: { front } }: Part): string {
 
 /** The alert that a new failure joins, or opens for its siblings too; undefined if the failure gets its app's own alert. */
 export function alertToShare(state: DeliveryState, part: Part, wait: SiblingWait): SharedAlert | undefined {
-  const { appNews, createdMs, gitRepo } = part.message;
+  const { appNews } = part.message;
   if (appNews === undefined || appNews.harm === "edited") return undefined;
   const origin = digest([wait.cause, routeOf(part), part.rule.installation]);
   const open = state.siblings.find(
@@ -131,10 +130,14 @@ export function alertToShare(state: DeliveryState, part: Part, wait: SiblingWait
     appNews.harm === "blocked"
       ? appNews.server !== undefined || likely > 0 || hasSiblingBehind(state, wait)
       : likely > 0 && isMany(appNews.count + likely);
-  if (!isShared) return undefined;
-  const { identity } = part.stream;
-  const key = alertKeyOf(identity, `${identity.subject.slice(appPrefix.length)}+${Math.floor(createdMs / 1_000)}`);
-  return { key, id: keyAt(part.rule, gitRepo.namespace, [key]), origin, sinceMs: wait.sinceMs, openedMs: createdMs };
+  return isShared ? { ...newAlert(part), origin, sinceMs: wait.sinceMs } : undefined;
+}
+
+/** An alert that no other stream can join. By default it has a key that no other alert has. */
+export function newAlert({ stream: { identity }, rule, message: { createdMs } }: Part, givenKey?: string): SharedAlert {
+  const key = givenKey ?? alertKeyOf(identity, `${identity.subject.slice(appPrefix.length)}+${Math.floor(createdMs / 1_000)}`);
+  const id = keyAt(rule, identity.gitRepoNamespace, givenKey === undefined ? [key] : [key, createdMs]);
+  return { key, id, origin: id, sinceMs: createdMs, openedMs: createdMs };
 }
 
 /** Each repository meets a broken server only with its next commit. After this time, that calls somebody again. */
@@ -144,28 +147,4 @@ const sameServerMs = 3_600_000;
 function covers(alert: SharedAlert, wait: SiblingWait, { server, isLater }: AppNews): boolean {
   if (server !== undefined) return wait.sinceMs <= alert.openedMs + sameServerMs;
   return areTogether(alert, wait) && (isLater !== true || wait.sinceMs <= alert.openedMs);
-}
-
-/**
- * What becomes of a stored message that may end a shared alert. It is left to another stream that has the alert open or has a
- * message of it. That stream must have stored its share, or after a crash nobody would end the alert.
- */
-export function endOfAlert(state: DeliveryState, part: Part): Turn {
-  const { stream, message } = part;
-  const cause = causeOf(message);
-  const isEnd = message.appNews === undefined ? message.endsFailure === true : message.rollout.failure === null;
-  // A chat hears of each cluster and each app, but of a repository only once.
-  const isOnlyLast = joinsFor(part) === "alert" || (message.sharedNews !== undefined && message.cluster === undefined);
-  if (cause === undefined || !isEnd || !isOnlyLast || isCleanup(stream.identity)) return "send";
-  const isOpenAgain = stream.sharedAlert !== undefined && keysOf(stream.sharedAlert).some((it) => it.cause === cause);
-  if (isOpenAgain) return stream.stored.sequence >= stream.sequence ? "leave" : "wait";
-  const holders = siblingNames.holding(cause);
-  const isOther = (it: StreamState) => it !== stream && mayEndAlert(it);
-  if (state.siblings.has(holders, (it) => isOther(it) && it.stored.sequence >= it.sequence)) return "leave";
-  return state.siblings.has(holders, isOther) ? "wait" : "send";
-}
-
-/** An app's stream ends its alert even when its GitRepo is deleted. Other streams then only send what they have queued. */
-function mayEndAlert({ identity, orphanedFor, queue }: StreamState): boolean {
-  return isAppStream(identity) || (!isCleanup(identity) && (orphanedFor !== "removed" || queue.length > 0));
 }

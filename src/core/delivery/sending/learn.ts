@@ -11,7 +11,7 @@ import { becomeParked, awaitRetry } from "../stream/front.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { positionOf } from "../stream/receiver-position.ts";
 import { acknowledgeThread } from "../stream/thread.ts";
-import { forgetAlerted } from "../stream/alerted.ts";
+import { leaveReceivers } from "./alert-ends.ts";
 
 /**
  * Applies the outcome of a send to its streams, and returns notes of what happened, which `afterSend` reads. After a failure the
@@ -31,8 +31,8 @@ export function learn(
 
 /** Acknowledges a message without a request, because another stream has begun its shared alert, or will end it. */
 export function leaveToSibling(state: DeliveryState, part: { stream: StreamState; message: Message }, now: number): void {
+  leaveReceivers(state, part, now);
   deliver(state, part, now);
-  forgetAlerted(part.stream);
 }
 
 function learnPart(state: DeliveryState, { key, outcome }: { key: string; outcome: Outcome }, now: number): DeliveryEffect[] {
@@ -59,10 +59,14 @@ interface FailedSend {
   readonly outcome: Exclude<Outcome, { kind: "delivered" }>;
 }
 
+/** Nobody fixes the URL or the key of a receiver that was replaced, so its errors must not show for days. */
+const formerRejectsMs = 900_000;
+
 function learnFailure(state: DeliveryState, { stream, send, outcome }: FailedSend, now: number): Note {
   const { reason } = outcome;
   // Give up at last, so that one message cannot block the queue for ever.
-  if (send.rule.order === "every" && now - stream.triedSinceMs >= limits.giveUpMs) {
+  const giveUpMs = send.rule.isFormer === true && outcome.kind === "park" ? formerRejectsMs : limits.giveUpMs;
+  if (send.rule.order === "every" && now - stream.triedSinceMs >= giveUpMs) {
     giveUp(stream);
     markUnsaved(state, stream, { isUrgent: false, now });
     return { kind: "abandoned", ...send, reason };

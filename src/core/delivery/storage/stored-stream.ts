@@ -40,6 +40,9 @@ const storedThread = z.object({
 const storedReceiver = z.object({
   overrides: z.array(z.object({ name: z.string(), written: z.record(z.string(), z.unknown()) })),
   isAdded: z.literal(true).optional(),
+  target: z.string().optional(),
+  pager: z.record(z.string(), z.unknown()).optional(),
+  isMessageOnly: z.literal(true).optional(),
   thread: storedThread.optional(),
 });
 

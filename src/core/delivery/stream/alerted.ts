@@ -1,41 +1,63 @@
+import { isPager } from "../../destination/receiver.ts";
+import { shortHash } from "../../fleet/short-hash.ts";
+import type { Message } from "../../message/message.ts";
 import type { Thread } from "../../message/webhook/webhook-thread.ts";
+import { isPlatformNamespace } from "../../notification/resolving/repository-policy.ts";
 import { type Rule, authorOf } from "../../notification/rule.ts";
 import { type Change, changeStream } from "./change.ts";
+import type { Queue } from "./queue.ts";
 
 /** The room that a full queue leaves for these records in a Delivery. Beyond it, a further receiver is not remembered. */
 const alertedBytesMax = 16_384;
 
 /**
- * A webhook's receiver, as the way to make its rule again after an override is gone. The default's fields are not copied, because
- * a tenant may read its Deliveries.
+ * A webhook's receiver, as the way to make its rule again after the configuration has changed (core/state/former-rule.ts). All
+ * written fields are checked again before they are used.
  */
 export interface AlertedReceiver {
-  /** What each override wrote for the destination, the highest level first. It is checked again before it is used. */
+  /** What each override wrote for the destination, the highest level first. */
   readonly overrides: readonly { readonly name: string; readonly written: { readonly webhook?: unknown } }[];
   /** Set if the first override has added the destination, so no default lies above it. */
   readonly isAdded?: true | undefined;
+  /** Set for a cluster, whose stream has no target of its own. */
+  readonly target?: string | undefined;
+  /** `Rule.pager`. It is left out for a ClusterNotification in a tenant's namespace, because a tenant may read its Deliveries. */
+  readonly pager?: object | undefined;
+  /** Set if the receiver is no pager, so that nobody was paged there. */
+  readonly isMessageOnly?: true | undefined;
   readonly thread?: Thread | undefined;
 }
 
 export interface Alerted {
-  /** The receivers that may have a failure whose end is not on its way yet. No two have the same `receiverKey`. */
+  /** The receivers that may have a failure, and have not got its end or a copy of it. No two have the same `receiverKey`. */
   readonly alerted?: readonly AlertedReceiver[] | undefined;
 }
 
 const change: Change<Alerted> = changeStream;
 
-export function receiverOf(rule: Rule): AlertedReceiver {
+export function receiverOf(
+  rule: Rule,
+  { gitRepoNamespace, gitRepoName }: Readonly<Record<"gitRepoNamespace" | "gitRepoName", string>>,
+): AlertedReceiver {
   const isAdded = authorOf(rule).name !== rule.notification.name;
   const writers = (rule.levels ?? []).flatMap(({ notification: { name }, written }) => (written ? { name, written } : []));
-  return isAdded ? { overrides: writers, isAdded } : { overrides: writers.slice(1) };
+  const mayStore = rule.notification.kind === "Notification" || isPlatformNamespace(gitRepoNamespace);
+  return {
+    ...(isAdded ? { overrides: writers, isAdded } : { overrides: writers.slice(1) }),
+    ...(gitRepoName === "" && { target: rule.target }),
+    ...(rule.pager === undefined ? { isMessageOnly: true } : mayStore && { pager: rule.pager }),
+  };
 }
 
-/**
- * The names of the overrides that change the request. An edited address keeps its key: the former one may have been a mistake,
- * and its Secret may hold the new receiver's token by now.
- */
-export function receiverKey({ overrides }: AlertedReceiver): string {
-  return overrides.flatMap((it) => (it.written.webhook === undefined ? [] : it.name)).join(",");
+/** The overrides and the target that have made the request. They stay the same if one of them is edited. */
+export function levelsKey({ overrides, target }: AlertedReceiver): string {
+  const names = overrides.flatMap((it) => (it.written.webhook === undefined ? [] : it.name)).join(",");
+  return target ? `${names}/${target}` : names;
+}
+
+/** Only a pager gets another key by an edit. A chat or a program has no alert to resolve, so its former address gets nothing. */
+export function receiverKey(receiver: AlertedReceiver): string {
+  return levelsKey(receiver) + (receiver.pager === undefined ? "" : `#${shortHash(JSON.stringify(receiver.pager))}`);
 }
 
 export function noteAlerted(stream: Alerted, receiver: AlertedReceiver): void {
@@ -43,6 +65,22 @@ export function noteAlerted(stream: Alerted, receiver: AlertedReceiver): void {
   if (Buffer.byteLength(JSON.stringify(alerted)) <= alertedBytesMax) change(stream, { alerted });
 }
 
-export function forgetAlerted(stream: Alerted): void {
-  if (stream.alerted !== undefined) change(stream, { alerted: undefined });
+/** Forgets all receivers but those in `kept`. */
+export function forgetAlerted(stream: Alerted, kept: readonly AlertedReceiver[] = []): void {
+  if (stream.alerted !== undefined) change(stream, { alerted: kept.length === 0 ? undefined : kept });
+}
+
+/** True if the message ends a failure, or a cluster's silence. */
+export function isEnd(message: Message | undefined): boolean {
+  return message?.endsFailure === true || message?.event === "ClusterOnline" || message?.event === "ClusterRemoved";
+}
+
+/** True if a pager may have an alert of the stream open. */
+export function hasPaged({ alerted = [] }: Alerted): boolean {
+  return alerted.some((it) => it.isMessageOnly !== true);
+}
+
+/** True if the destination has become a pager since the stream's failure was sent, so that the failure has paged nobody. */
+export function lacksPage(stream: Alerted & Queue, { config }: Rule): boolean {
+  return stream.alerted !== undefined && stream.queue.length === 0 && !hasPaged(stream) && isPager(config);
 }

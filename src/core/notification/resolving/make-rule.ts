@@ -9,6 +9,7 @@ import { type Condition, allOf } from "../conditions/condition.ts";
 import { parseDuration } from "../../fields/duration.ts";
 import { timingDefaults } from "./defaults.ts";
 import type { DestinationConfig, Rule, Target, TargetSet, Timing } from "../rule.ts";
+import { isPager } from "../../destination/receiver.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { hostConfig } from "../../destination/written-host.ts";
 
@@ -50,6 +51,7 @@ export function makeRule(owner: Notification, frame: RuleFrame, destination: Wri
     modified: frame.target.modified,
     suspended: frame.suspend || suspend,
     config,
+    ...(isPager(config) && { pager: { events: destination.events, webhook: destination.webhook } }),
     account: accountOf(destination, frame.namespace),
   };
 }

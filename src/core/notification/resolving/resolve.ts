@@ -10,7 +10,7 @@ import { type Chain, familiesOf, winningChain, workspaceChain } from "./chains.t
 import { Levels } from "./levels.ts";
 import { familyProblems } from "./override-problems.ts";
 import { rulesOfChain } from "./rules-of-chain.ts";
-import { clusterRulesOf, gitRepoRulesOf } from "./rules-of-family.ts";
+import { type ClusterReceiver, clusterReceiversOf, gitRepoRulesOf, workspaceRulesOf } from "./rules-of-family.ts";
 import type { InvalidNotification, Notification, NotificationProblem } from "../schema/notification.ts";
 import { anyRepository, settlePolicy, withGrant } from "./repository-policy.ts";
 import type { Rule, TargetSet } from "../rule.ts";
@@ -22,8 +22,10 @@ import { withBoard } from "./with-board.ts";
 import { withPages } from "./with-pages.ts";
 
 export interface Resolution {
-  /** The rules for the Clusters of a namespace, suspended ones included. A default's GitRepo selector is ignored. */
+  /** The rules of a namespace apart from any GitRepo, suspended ones included. A default's GitRepo selector is ignored. */
   clusterRulesOf(namespace: string): readonly Rule[];
+  /** Who may get the events of a namespace's Clusters, in one list for each destination. */
+  clusterReceiversOf(namespace: string): readonly (readonly ClusterReceiver[])[];
   /** Problems that do not depend on a GitRepo, such as destinations that no level completes. These make no rules. */
   readonly problems: readonly NotificationProblem[];
   /** Likely mistakes that change no rule. */
@@ -90,6 +92,7 @@ export function resolveRules(
       return resolution().warnings;
     },
     clusterRulesOf: (namespace) => resolution().clusterRulesOf(namespace),
+    clusterReceiversOf: (namespace) => resolution().clusterReceiversOf(namespace),
     rulesOf: (gitRepo) => resolution().rulesOf(gitRepo),
     rulesUnder: (selecting, gitRepo) => resolution().rulesUnder(selecting, gitRepo),
     finestTargetsOf: (gitRepo) => resolution().finestTargetsOf(gitRepo),
@@ -121,10 +124,13 @@ function resolve(
   };
   const targetsUnder = cachedBy(keyOfLevels, (it) => finestTargets(familiesOf(it).map(winningChain)));
   const sourcesUnder = cachedBy(keyOfLevels, (it) => stageSourcesOf(familiesOf(it).map(winningChain)));
-  // These two are needed each time the clusters are checked.
+  // These three are needed each time the clusters are checked.
   const sourcesIn = cachedBy(String, (it: string) => stageSourcesOf(familiesOf(levels.in(it)).map(workspaceChain)));
   const rulesIn = cachedBy(String, (it: string) =>
-    familiesOf(levels.in(it)).flatMap((family) => clusterRulesOf(family, mergeOnce)),
+    familiesOf(levels.in(it)).flatMap((family) => workspaceRulesOf(family, mergeOnce)),
+  );
+  const receiversIn = cachedBy(String, (it: string) =>
+    familiesOf(levels.in(it)).flatMap((family) => clusterReceiversOf(family, mergeOnce, it)),
   );
   return {
     levels,
@@ -133,6 +139,7 @@ function resolve(
     finestTargetsOf: (gitRepo) => targetsUnder(levels.selecting(gitRepo)),
     stageSourcesOf: (it) => (typeof it === "string" ? sourcesIn(it) : sourcesUnder(levels.selecting(it))),
     clusterRulesOf: rulesIn,
+    clusterReceiversOf: receiversIn,
     rulesOf: onceForEach((gitRepo) => settle(gitRepo, { selecting: levels.selecting(gitRepo), merge: mergeOnce }, reservations)),
     rulesUnder: (selecting, gitRepo) => settle(gitRepo, { selecting, merge }, reservations),
   };

@@ -1,4 +1,6 @@
+import { addressOf } from "../../destination/receiver.ts";
 import type { Rule } from "../rule.ts";
+import { coversNamespace, selectsAll } from "./match.ts";
 import { clusterEvents } from "../schema/destination-events.ts";
 import { type Chain, type Family, overrideChains, winningChain, workspaceChain } from "./chains.ts";
 import { placedDestinations } from "../schema/placed-destinations.ts";
@@ -14,22 +16,46 @@ export function gitRepoRulesOf(family: Family, rulesOf: RulesOfChain): readonly 
   return [...rulesOf(winning), ...added];
 }
 
-/**
- * The rules for a namespace's clusters. An override for some GitRepos cannot mute or move the events of clusters. It gets them
- * only if it asks for them in a destination to which the levels above it send none.
- */
-export function clusterRulesOf(family: Family, rulesOf: RulesOfChain): readonly Rule[] {
-  const narrow = family.narrow.map((it) => rulesOf([...workspaceChain(family), it]));
-  const ofWorkspace = gitRepoRulesOf({ ...family, narrow: [] }, rulesOf);
-  const lists = [ofWorkspace, ...narrow];
-  const chosen = new Set(firstOfEach([...lists.map(askingForClusters), ...lists]));
-  return lists.flat().filter((it) => chosen.has(it));
+/** One rule for each destination and target of a namespace, apart from any GitRepo. The workspace's own levels come first. */
+export function workspaceRulesOf(family: Family, rulesOf: RulesOfChain): readonly Rule[] {
+  return firstOfEach(rulesByOverride(family, rulesOf).map((it) => it.rules));
 }
 
-/** All rules of the destinations that ask for an event of clusters in some target. */
-function askingForClusters(rules: readonly Rule[]): readonly Rule[] {
-  const names = new Set(rules.filter(({ events }) => clusterEvents.some((it) => events.has(it))).map((it) => it.destination));
-  return rules.filter((it) => names.has(it.destination));
+/** One receiver of a destination's events about clusters. */
+export interface ClusterReceiver {
+  /** The override for some GitRepos that has this receiver; "" if the whole workspace has it. */
+  readonly override: string;
+  /** Its rules in the targets that ask for clusters, suspended ones included. Never empty. */
+  readonly rules: readonly Rule[];
+  /** True if no level of it selects only some of the namespace's GitRepos. */
+  readonly selectsAll: boolean;
+}
+
+/**
+ * The receivers of a namespace's clusters, in one list for each destination. An override for some GitRepos adds a receiver if it
+ * has an address of its own.
+ */
+export function clusterReceiversOf(family: Family, rulesOf: RulesOfChain, namespace: string): readonly ClusterReceiver[][] {
+  const coversAll = workspaceChain(family).every((it) => selectsAll(it) && coversNamespace(it, namespace));
+  const placeOf = ({ destination, target, config }: Rule) => JSON.stringify([destination, target, addressOf(config)]);
+  const [byDestination, served] = [new Map<string, ClusterReceiver[]>(), new Set<string>()];
+  for (const { override, rules: all } of rulesByOverride(family, rulesOf)) {
+    const asking = all.filter(({ events }) => clusterEvents.some((it) => events.has(it)));
+    for (const [destination, rules] of Map.groupBy(asking, (it) => it.destination)) {
+      if (rules.every((it) => served.has(placeOf(it)))) continue;
+      for (const rule of rules) if (!rule.suspended) served.add(placeOf(rule));
+      const receivers = byDestination.get(destination) ?? [];
+      receivers.push({ override, rules, selectsAll: override === "" && coversAll });
+      byDestination.set(destination, receivers);
+    }
+  }
+  return [...byDestination.values()];
+}
+
+/** The rules of the whole workspace under the name "", and then those of each override for some GitRepos. */
+function rulesByOverride(family: Family, rulesOf: RulesOfChain): readonly { override: string; rules: readonly Rule[] }[] {
+  const narrow = family.narrow.map((it) => ({ override: it.identity.name, rules: rulesOf([...workspaceChain(family), it]) }));
+  return [{ override: "", rules: gitRepoRulesOf({ ...family, narrow: [] }, rulesOf) }, ...narrow];
 }
 
 /** Takes the rules of each destination from the first list that has it, so that no stream has two rules. */

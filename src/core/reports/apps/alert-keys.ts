@@ -4,7 +4,7 @@ import { alertKeyOf } from "../../message/app-news.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { AppChange } from "./app-pass.ts";
 import { type AppRecords, unsettledIn } from "./app-records.ts";
-import { getsWholeEvent, templatesReading } from "./templates-reading.ts";
+import { getsWholeEvent, templatesReading } from "../../destination/templates-reading.ts";
 
 // An alert has the key of its apps' stream. A pager calls nobody for a key that is open already, so an outage that follows an
 // edit by hand gets a second key. The app has not recovered, so the edit's alert stays open too, and both end together.

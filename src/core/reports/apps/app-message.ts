@@ -23,7 +23,7 @@ import { awaitsHost } from "../../delivery/stream/obstacles.ts";
 export interface Sources {
   /** A message about the GitRepo and its commit that says nothing else. */
   readonly base: Message;
-  /** Absent if the GitRepo or the target is gone. */
+  /** Absent if the GitRepo or the target is gone, or the rule is muted. */
   readonly pass?: AppPass | undefined;
   readonly rule: Rule;
 }
@@ -46,7 +46,10 @@ export function appMessage(changes: readonly AppChange[], { base, pass, rule }: 
   const message: Message = {
     ...base,
     event: first.event,
-    rollout: shown?.rollout ?? { ...base.rollout, phase: "removed" },
+    rollout: shown?.rollout ?? {
+      ...base.rollout,
+      phase: pass === undefined && first.event === "AppRecovered" ? "ready" : "removed",
+    },
     apps: { ...(shown?.apps ?? plainApps(changes, base)), ...(first.event === "AppRemoved" && onlyClusterOf(pass)), stage },
     appNews: {
       alertKey: "",

@@ -82,7 +82,9 @@ export function endApps(state: DeliveryState, { stream, rule, reason }: Ending, 
   const remark =
     reason === "removed"
       ? `The ${sourceKindOf(stream.identity.gitRepoName)} was deleted`
-      : "The stage is gone, or has no clusters for it";
+      : rule.isFormer === true
+        ? "The configuration no longer sends it here"
+        : "The stage is gone, or has no clusters for it";
   const changes = [...appRecords.byKey.values()]
     .filter((it) => it.record.isGone !== true)
     .map((it) => removalOf(it, { isUninstalled: reason === "removed" }))

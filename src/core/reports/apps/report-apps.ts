@@ -10,7 +10,9 @@ import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
 import { assumeTold } from "../../delivery/stream/received.ts";
 import { type DeliveryState, markUnsaved } from "../../delivery/stream/state.ts";
 import { identityOf } from "../../delivery/stream/stream.ts";
+import { lacksPage } from "../../delivery/stream/alerted.ts";
 import {
+  type ToldApp,
   asksForApps,
   asksOnlyForApps,
   noApps,
@@ -32,7 +34,7 @@ import { type AppChange, type AppPass, type Unit, nextRecord, placeOf, recordOf 
 import { removalOfApp } from "./app-removal.ts";
 import { Gathering, batchesOf } from "./batches.ts";
 import { changeOfGitRepo } from "./git-repo-failure.ts";
-import { appRecordsOf, appStreamRule, keepRecords, closeFinishedAppStreams } from "./app-records.ts";
+import { appRecordsOf, appStreamRule, keepRecords, closeFinishedAppStreams, unsettledIn } from "./app-records.ts";
 import { isNewsTo, tell, unreportedRecord } from "./tell.ts";
 import { unitsOf } from "./stage-passes.ts";
 import { moveRecords } from "./moved-records.ts";
@@ -75,6 +77,8 @@ export function reportApps(
   for (const appStream of appRecords.appStreams) {
     if (appStream.gitRepoUid !== gitRepo.uid) followGitRepo(appStream, gitRepo);
     takeRule(state, { stream: appStream, rule: appStreamRule(rule) }, now);
+    if (lacksPage(appStream, rule))
+      keepRecords(appRecords, { records: unsettledIn(appRecords, appStream).map(asUnreported) }, now);
   }
   const alarm = new Alarm(now);
   const gathering = new Gathering(stream, alarm);
@@ -100,6 +104,10 @@ export function reportApps(
   const isBehind = stream.acknowledged?.commit !== rollout.key.commit || stream.toldVersion !== version;
   if (isAdmitted && isBehind && asksOnlyForApps(rule)) assumeTold(stream, { commit: rollout.key.commit, version });
   return { wakeAtMs: alarm.nextMs, effects };
+}
+
+function asUnreported(record: ToldApp): ToldApp {
+  return { ...record, failure: record.failure && { ...record.failure, isUnreported: true } };
 }
 
 /**

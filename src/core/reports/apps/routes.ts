@@ -6,7 +6,7 @@ import { renderField } from "../../template/render-field.ts";
 import { TemplateError } from "../../template/template-problem.ts";
 import { type Sources, appMessage } from "./app-message.ts";
 import type { AppChange } from "./app-pass.ts";
-import { getsWholeEvent, templatesReading } from "./templates-reading.ts";
+import { getsWholeEvent, templatesReading } from "../../destination/templates-reading.ts";
 import { isWebhook } from "../../destination/kinds.ts";
 
 /**

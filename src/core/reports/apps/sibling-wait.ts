@@ -1,5 +1,6 @@
-import { alertToShare, keyAt } from "../../delivery/sending/joining.ts";
-import { type SiblingWait, keysOf, noteSharedAlert, noteSiblingWait } from "../../delivery/stream/siblings.ts";
+import { alertToShare, newAlert } from "../../delivery/sending/joining.ts";
+import { type SharedAlert, type SiblingWait, keysOf, noteSharedAlert, noteSiblingWait } from "../../delivery/stream/siblings.ts";
+import type { DeliveryState } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import type { Landing } from "../../git/landing.ts";
 import type { AppNews } from "../../message/app-news.ts";
@@ -11,7 +12,8 @@ import type { AppRecords } from "./app-records.ts";
 import type { Batch, Gathering } from "./batches.ts";
 import { deployedCommitOf, prospectKey, sharedCauseOf } from "./outlook.ts";
 import { escalated } from "../../app/extent.ts";
-import type { Rule } from "../../notification/rule.ts";
+import { isPager } from "../../destination/receiver.ts";
+import { type Opening, avoidTakenKey, takeOverAlert } from "./moved-alerts.ts";
 
 /** The longest wait for siblings. With storing and sending, a message is at most a minute later, and a page 15 s. */
 const waitMaxMs = { message: 58_000, alert: 11_000 };
@@ -39,21 +41,22 @@ export function meetSiblings(appRecords: AppRecords, queued: Queued): readonly P
   const { stream, message, opensAlert, beganMs = message.createdMs } = queued;
   const joins = joinsOf(rule.config);
   const wait = joins && { ...waitOf(appRecords, queued), untilMs: beganMs + waitMaxMs[joins] };
-  const isNewAlert = joins === "alert" && opensAlert && message.event === "AppFailed";
-  if (isNewAlert && wait) noteSharedAlert(stream, alertToShare(state, { stream, rule, message }, wait));
+  const part = { stream, rule, message };
+  const isNewAlert = isPager(rule.config) && opensAlert && message.event === "AppFailed";
+  if (isNewAlert) noteSharedAlert(stream, chooseAlert(state, { ...part, changes: queued.batch.changes }, wait));
   noteSiblingWait(stream, joins === "message" || isNewAlert ? wait : undefined);
-  if (joins === "alert" && queued.isWorse) escalate(rule, queued);
-  if (stream.sharedAlert === undefined) return [joins === "message" ? { cause: wait?.cause } : {}];
-  return keysOf(stream.sharedAlert).slice(message.endsFailure === true ? 0 : -1);
+  // An app's own alert becomes one that is shared with nobody, to get a further key or to be taken over by another stream.
+  const asShared = () => stream.sharedAlert ?? newAlert(part, message.appNews?.alertKey);
+  if (joins === "alert" && queued.isWorse)
+    noteSharedAlert(stream, { ...asShared(), escalations: escalated(stream.sharedAlert?.escalations) });
+  if (stream.sharedAlert !== undefined) return keysOf(stream.sharedAlert).slice(message.endsFailure === true ? 0 : -1);
+  if (isPager(rule.config) && message.appNews?.removal === "unreported") return [{ cause: asShared().id }];
+  return [joins === "message" ? { cause: wait?.cause } : {}];
 }
 
-/** Gives the stream's alert a further key. An app's own alert becomes one that is shared with nobody. */
-function escalate(rule: Rule, { stream, message }: Queued): void {
-  const { appNews, gitRepo, createdMs } = message;
-  const key = appNews?.alertKey ?? "";
-  const id = keyAt(rule, gitRepo.namespace, [key, createdMs]);
-  const alert = stream.sharedAlert ?? { key, id, origin: id, sinceMs: createdMs, openedMs: createdMs };
-  noteSharedAlert(stream, { ...alert, escalations: escalated(alert.escalations) });
+/** The alert of a new failure; undefined if it gets the stream's own key. */
+function chooseAlert(state: DeliveryState, opening: Opening, wait: SiblingWait | undefined): SharedAlert | undefined {
+  return takeOverAlert(state, opening) ?? (wait && alertToShare(state, opening, wait)) ?? avoidTakenKey(state, opening);
 }
 
 /** True while a sudden failure, as after a start, must wait for other GitRepos to show whether they have it too. */

@@ -159,7 +159,10 @@ function failingName({ identity: { name }, clusterStage }: ToldApp): string {
 /** Under `order: latest` a message replaces the waiting ones about the same apps, and takes over what they would end or list. */
 function superseding(stream: StreamState, message: Message): { readonly superseded: number; readonly news: Message } {
   const last = stream.queue.at(-1);
-  if (last === undefined || !mayReplace(last, message) || !withdrawLast(stream)) return { superseded: 0, news: message };
+  // A pager pages nobody for a key that is still open, so a new outage must follow the resolve of the last one.
+  const isNextAlert = last?.endsFailure === true && message.event === "AppFailed" && stream.rule?.pager !== undefined;
+  if (last === undefined || isNextAlert || !mayReplace(last, message) || !withdrawLast(stream))
+    return { superseded: 0, news: message };
   const endsFailure = last.endsFailure === true && message.event !== "AppFailed";
   const missed = isSuccess(last)
     ? last.pullRequests.filter((it) => message.pullRequests.every(({ number }) => number !== it.number))

@@ -1,26 +1,24 @@
-import { stageOf } from "../../app/stage.ts";
-import { finishByRule } from "../../delivery/stream/attachment.ts";
-import { isCleanup } from "../../delivery/stream/cleanup-identity.ts";
+import type { AppIdentity } from "../../app/apps-on.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
-import { closeStream, markUnsaved, openStream } from "../../delivery/stream/state.ts";
-import { type StreamIdentity, type StreamState, streamKey } from "../../delivery/stream/stream.ts";
+import { markUnsaved, openStream } from "../../delivery/stream/state.ts";
+import { type StreamIdentity, streamKey } from "../../delivery/stream/stream.ts";
+import { addressOf } from "../../destination/receiver.ts";
 import type { ClusterRecord } from "../../fleet/record.ts";
 import { limits } from "../../limits.ts";
 import { mayAskFor } from "../../message/asks-for.ts";
-import { composeNews } from "../../message/compose-news.ts";
-import type { Message, MessageCluster } from "../../message/message.ts";
 import { joinsOfNews } from "../../notification/presets/joins.ts";
-import { type EventType, type Rule, sendingEvery } from "../../notification/rule.ts";
+import type { ClusterReceiver } from "../../notification/resolving/rules-of-family.ts";
+import type { Rule } from "../../notification/rule.ts";
 import { clusterEvents } from "../../notification/schema/destination-events.ts";
-import type { AppsByGitRepo, Departure } from "../../state/cluster-watch.ts";
+import type { Departure } from "../../state/cluster-watch.ts";
 import type { CoreState } from "../../state/core-state.ts";
-import { isRuleOf } from "../../state/rule-for-deleted-git-repo.ts";
-import type { Stage } from "../../verdict/stage.ts";
-import { orphan } from "../commits/orphan.ts";
-import { findingApps, reportedApps } from "./cluster-apps.ts";
-import { clusterIdentity, clusterNameIn } from "./news-identity.ts";
-import { lastTold, rememberNews, reportNews, reportOrRemember, takeRule } from "./news.ts";
-import { type Hearing, allowedSilences, togetherMs } from "./silences.ts";
+import { findingApps, sortByReceiver } from "./cluster-apps.ts";
+import { receiversIn, ruleOn } from "./cluster-receivers.ts";
+import { composeClusterMessage, isBack, isNewSilence, passesForApp, reportEnd, reportSilence } from "./cluster-stream.ts";
+import { leaveOthers } from "./left-clusters.ts";
+import { clusterIdentity, clusterIn, isOfCluster, watchIdentity } from "./news-identity.ts";
+import { takeRule } from "./news.ts";
+import { type Hearing, allowedSilences } from "./silences.ts";
 
 interface Checked {
   /** The registered clusters, by namespace. */
@@ -28,74 +26,113 @@ interface Checked {
   readonly departures: readonly Departure[];
 }
 
+/** The apps of one cluster. */
+interface Apps {
+  readonly isEmpty: boolean;
+  readonly reportedBy: (rule: Rule) => readonly AppIdentity[];
+}
+
+interface Pass {
+  /** The keys of the streams that have a cluster and a rule. */
+  readonly open: Set<string>;
+  readonly appsOn: (cluster: ClusterRecord) => Apps;
+  /** The clusters of one workspace, and those of them that are away or have a stream. */
+  readonly hearings: readonly Hearing[];
+  readonly concerned: readonly Hearing[];
+}
+
 /**
  * Reports the clusters that are silent, are back, or have left. A Notification covers the Clusters of its namespace, and a
- * ClusterNotification all (`clusterRulesOf`).
+ * ClusterNotification all. Each receiver gets the clusters whose apps it reports (`appsToName`).
  */
 export function reportClusters(state: CoreState, { workspaces, departures }: Checked, now: number): DeliveryEffect[] {
-  const pass = { open: new Set<string>(), appsOn: findingApps(state, now) };
+  const [open, find, found] = [new Set<string>(), findingApps(state, now), new Map<ClusterRecord, Apps>()];
+  const appsOn = (cluster: ClusterRecord) => {
+    const apps = found.get(cluster) ?? sortApps(state, { cluster, apps: find(cluster) }, now);
+    found.set(cluster, apps);
+    return apps;
+  };
   const effects = departures.flatMap((it) => reportDeparture(state, it, now));
-  for (const [namespace, hearings] of workspaces)
-    for (const rules of destinationsIn(state, namespace))
-      effects.push(...reportToRules(state, { ...pass, rules, hearings }, now));
-  return [...effects, ...leaveOthers(state, { open: pass.open, workspaces }, now)];
+  const followed = new Set<string>();
+  for (const { identity } of state.delivery.streams.values()) if (isOfCluster(identity)) followed.add(clusterIn(identity).name);
+  for (const [namespace, hearings] of workspaces) {
+    const concerned = hearings.filter((it) => it.state !== "heard" || followed.has(it.cluster.name));
+    for (const receivers of activeReceiversIn(state, namespace))
+      effects.push(...reportToDestination(state, { open, appsOn, hearings, concerned, receivers }, now));
+  }
+  return [...effects, ...leaveOthers(state, { open, workspaces }, now)];
 }
 
-/** For each destination that asks for clusters, its rules in all targets. */
-function destinationsIn({ notifications }: CoreState, namespace: string): readonly (readonly Rule[])[] {
-  const rules = notifications.resolution.clusterRulesOf(namespace).filter((it) => !it.suspended && asksForClusters(it));
-  return [...Map.groupBy(rules, nameOf).values()];
+function sortApps(state: CoreState, onCluster: Departure, now: number): Apps {
+  return { isEmpty: onCluster.apps.size === 0, reportedBy: sortByReceiver(state, onCluster, now) };
 }
 
-function ruleOn({ clusterClaims, inventory }: CoreState, { rules, cluster }: Claimed, now: number): Rule | undefined {
-  return rules.find((it) => it.target === clusterClaims.targetOf(it.targets, { cluster, inventory }, now));
+/** For each destination, its receivers with the rules that are active. */
+function activeReceiversIn(state: CoreState, namespace: string): readonly (readonly ClusterReceiver[])[] {
+  const isActive = (rule: Rule) => !rule.suspended && clusterEvents.some((type) => mayAskFor(rule, { type }));
+  return receiversIn(state, namespace).map((receivers) =>
+    receivers.flatMap((receiver) => {
+      const rules = receiver.rules.filter(isActive);
+      return rules.length === 0 ? [] : { ...receiver, rules };
+    }),
+  );
 }
 
-interface Claimed {
-  readonly rules: readonly Rule[];
+interface Receiving {
+  readonly receiver: ClusterReceiver;
+  readonly rule: Rule;
+  readonly identity: StreamIdentity;
+}
+
+/** A destination's streams for one cluster: one for each address in the cluster's target. */
+function streamsOn(state: CoreState, { receivers, cluster }: ReceiversAndCluster, now: number): readonly Receiving[] {
+  const served = new Set<string>();
+  return receivers.flatMap((receiver) => {
+    const rule = ruleOn(state, { rules: receiver.rules, cluster }, now);
+    if (rule === undefined || served.has(addressOf(rule.config))) return [];
+    served.add(addressOf(rule.config));
+    return { receiver, rule, identity: clusterIdentity(rule, cluster, receiver.override) };
+  });
+}
+
+interface ReceiversAndCluster {
+  readonly receivers: readonly ClusterReceiver[];
   readonly cluster: ClusterRecord;
 }
 
-interface ClustersToReport extends Pick<Claimed, "rules"> {
-  /** Never empty. */
-  readonly hearings: readonly Hearing[];
-  readonly appsOn: (cluster: ClusterRecord) => AppsByGitRepo;
-  /** Keys of the streams that have a cluster and a rule. */
-  readonly open: Set<string>;
-}
-
-function reportToRules(state: CoreState, toReport: ClustersToReport, now: number): DeliveryEffect[] {
-  const { rules, hearings, open, appsOn } = toReport;
-  const [{ targets: own }] = rules as [Rule];
+function reportToDestination(
+  state: CoreState,
+  pass: Pass & Pick<ReceiversAndCluster, "receivers">,
+  now: number,
+): DeliveryEffect[] {
+  const { receivers, hearings, concerned, open, appsOn } = pass;
+  const fresh = new Set(receivers.filter((receiver) => !markSeen(state, { ...pass, receiver }, now)));
+  const allowed = new Map<string, ReadonlySet<Hearing>>();
+  const isAllowed = (hearing: Hearing, { targets: own, hasPresetEvents }: Rule) => {
+    if (!allowed.has(own.key)) allowed.set(own.key, allowedSilences(state, { hearings, own }, now));
+    // Whoever lists the events wants each silence.
+    return hasPresetEvents === true && allowed.get(own.key)?.has(hearing) === true;
+  };
   const effects: DeliveryEffect[] = [];
-  const isFirstPass = !markSeen(state, toReport, now);
-  const allowed = allowedSilences(state, { hearings, own }, now);
   let count = 0;
-  for (const hearing of hearings) {
-    const { cluster, heardMs } = hearing;
-    const rule = ruleOn(state, { rules, cluster }, now);
-    if (rule === undefined) continue;
-    const identity = clusterIdentity(rule, cluster);
-    const known = state.delivery.streams.get(streamKey(identity));
-    open.add(streamKey(identity));
-    // Whoever lists the events wants each cluster.
-    const isAllowed = rule.hasPresetEvents === true && allowed.has(hearing);
-    const isSilent = !isAllowed && (isSilentFor(rule, hearing) || (isFirstPass && hearing.state === "unproven"));
-    if (known === undefined && (!isSilent || count >= limits.newsStreamsMax)) continue;
-    count += 1;
-    const isNewlySilent = isSilent && (known === undefined || lastTold(known)?.event !== "ClusterOffline");
-    const ofReturn = isBack(hearing, known) ? messageOf(state, { rule, cluster, event: "ClusterOnline", apps: null }, now) : null;
-    const message = isNewlySilent ? silenceOf(state, { rule, cluster, apps: appsOn(cluster) }, now) : ofReturn;
-    const likeness = { facts: [], sinceMs: heardMs, togetherMs: togetherMs(cluster) };
-    if (isFirstPass && known === undefined && message !== null) rememberNews(state.delivery, { identity, rule, message }, now);
-    else effects.push(...reportOrRemember(state.delivery, { identity, rule, message, isQuiet: !isSilent, likeness }, now));
+  for (const hearing of concerned) {
+    const { cluster } = hearing;
+    for (const { receiver, rule, identity } of streamsOn(state, { receivers, cluster }, now)) {
+      const [known, isFirstPass] = [state.delivery.streams.get(streamKey(identity)), fresh.has(receiver)];
+      const isSilent = (isSilentFor(rule, hearing) || (isFirstPass && hearing.state === "unproven")) && !isAllowed(hearing, rule);
+      if (known === undefined && (!isSilent || count >= limits.newsStreamsMax)) continue;
+      const apps = isSilent && isNewSilence(known, rule) ? appsToName(state, { receiver, rule, apps: appsOn(cluster) }) : null;
+      if (known === undefined && apps === null) continue;
+      open.add(streamKey(identity));
+      count += 1;
+      const message = isBack(hearing, known)
+        ? composeClusterMessage(state, { rule, cluster, event: "ClusterOnline" }, now)
+        : null;
+      if (apps === null) effects.push(...reportEnd(state, { identity, rule, message }, now));
+      else effects.push(...reportSilence(state, { identity, rule, hearing, apps, isFirstPass }, now));
+    }
   }
   return effects;
-}
-
-/** A cluster that was named early is only late, although it has not checked in since. */
-function isBack({ state, heardMs }: Hearing, stream: StreamState | undefined): boolean {
-  return state === "heard" || (state === "late" && heardMs > (stream?.sharedAlert?.openedMs ?? -Infinity));
 }
 
 /** Only a joined message gains from naming a cluster early. */
@@ -103,139 +140,38 @@ function isSilentFor(rule: Rule, { state, isEarly }: Hearing): boolean {
   return state === "silent" && (isEarly !== true || joinsOfNews(rule) !== undefined);
 }
 
-/** null if the cluster has only the apps of others, and the destination has not listed the event. */
-function silenceOf(
-  state: CoreState,
-  { rule, cluster, apps: all }: Departure & { readonly rule: Rule },
-  now: number,
-): Message | null {
-  const apps = reportedApps(state, { rule, apps: all });
-  return apps === null && rule.hasPresetEvents === true
-    ? null
-    : messageOf(state, { rule, cluster, event: "ClusterOffline", apps }, now);
+/** The apps that the receiver reports; null if it reports none of them, and does not get every cluster. */
+function appsToName(state: CoreState, { receiver, rule, apps }: Omit<Receiving, "identity"> & { apps: Apps }) {
+  const reported = apps.reportedBy(rule);
+  const isOnlyForClusters = [...rule.events].every((event) => clusterEvents.some((it) => it === event));
+  // This shard does not see the apps of the others.
+  const mayHaveUnseenApps = apps.isEmpty && receiver.override === "" && state.gitReposElsewhere.size > 0;
+  return reported.length > 0 || receiver.selectsAll || isOnlyForClusters || mayHaveUnseenApps ? reported : null;
 }
 
-/** The likeness of a message that begins no trouble is not compared. */
-const noLikeness = { facts: [], sinceMs: 0, togetherMs: 0 };
-
 /** Reports a cluster that has left with apps, or whose silence was reported. */
-function reportDeparture(state: CoreState, { cluster, apps: all }: Departure, now: number): DeliveryEffect[] {
-  return destinationsIn(state, cluster.namespace).flatMap((rules) => {
-    const rule = ruleOn(state, { rules, cluster }, now);
-    if (rule === undefined || !rule.events.has("ClusterRemoved")) return [];
-    const identity = clusterIdentity(rule, cluster);
-    const apps = reportedApps(state, { rule, apps: all });
-    if (!apps?.appCount && !state.delivery.streams.has(streamKey(identity))) return [];
-    const message = messageOf(state, { rule, cluster, event: "ClusterRemoved", apps }, now);
-    return reportNews(state.delivery, { identity, rule, message, isQuiet: true, likeness: noLikeness }, now).effects;
+function reportDeparture(state: CoreState, departure: Departure, now: number): DeliveryEffect[] {
+  const { cluster } = departure;
+  const { reportedBy } = sortApps(state, departure, now);
+  const streams = activeReceiversIn(state, cluster.namespace).flatMap((receivers) =>
+    streamsOn(state, { receivers, cluster }, now),
+  );
+  return streams.flatMap(({ rule, identity }) => {
+    const apps = reportedBy(rule);
+    if (!rule.events.has("ClusterRemoved") || (apps.length === 0 && !state.delivery.streams.has(streamKey(identity)))) return [];
+    const message = composeClusterMessage(state, { rule, cluster, event: "ClusterRemoved", apps }, now);
+    return reportEnd(state, { identity, rule: passesForApp(rule, message, apps) ? { ...rule, when: null } : rule, message }, now);
   });
 }
 
-/**
- * Records that the destination watches this namespace's clusters, and returns whether it did before. Clusters that are silent at
- * first sight are remembered but not reported.
- */
-function markSeen(state: CoreState, { rules, hearings, open }: ClustersToReport, now: number): boolean {
-  const [[rule], [{ cluster }]] = [rules as [Rule], hearings as [Hearing]];
-  const identity = { ...clusterIdentity(rule, cluster), subject: watchSubject };
+/** Records that the receiver watches this namespace's clusters, and returns whether it did before. */
+function markSeen(state: CoreState, { receiver, hearings, open }: Pass & Pick<Receiving, "receiver">, now: number): boolean {
+  const [[rule], [{ cluster }]] = [receiver.rules as [Rule], hearings as [Hearing]];
+  const identity = watchIdentity(rule, cluster.namespace, receiver.override);
   open.add(streamKey(identity));
   const isKnown = state.delivery.streams.has(streamKey(identity));
   const stream = openStream(state.delivery, identity);
   takeRule(state.delivery, { stream, rule }, now);
   if (!isKnown) markUnsaved(state.delivery, stream, { isUrgent: false, now });
   return isKnown;
-}
-
-/**
- * Handles the streams that lost their rule or cluster. If the rule is suspended or gone, the receiver's position is kept as for
- * GitRepos: otherwise a cluster that came back meanwhile would stay offline for the receiver. If the cluster is gone, the
- * position is kept for a day, because the cluster may be registered again under its name.
- */
-function leaveOthers(
-  state: CoreState,
-  { open, workspaces }: Pick<Checked, "workspaces"> & { open: ReadonlySet<string> },
-  now: number,
-): DeliveryEffect[] {
-  const effects: DeliveryEffect[] = [];
-  let gone = 0;
-  for (const stream of state.delivery.streams.values()) {
-    const { identity, key, front, queue } = stream;
-    if (!isOfCluster(identity) || isCleanup(identity) || open.has(key)) continue;
-    const isWatch = identity.subject === watchSubject;
-    const cluster = isWatch ? null : state.inventory.cluster(identity.gitRepoNamespace, clusterNameIn(identity));
-    if (isWatch ? workspaces.has(identity.gitRepoNamespace) : cluster !== null && cluster.deleting !== true) {
-      const isMuted = rulesFor(state, identity).some((it) => it.suspended);
-      orphan(state.delivery, { stream, reason: isMuted ? "muted" : "unreported" }, now);
-      continue;
-    }
-    if (!isWatch) gone += 1;
-    const isForgotten = isWatch || (gone > limits.newsStreamsMax && queue.length === 0);
-    if (!isForgotten) effects.push(...endUnseen(state, stream, now));
-    if (!isForgotten) leaveGone(state, stream, now);
-    else if (front.phase !== "sending") closeStream(state.delivery, stream, now);
-  }
-  return effects;
-}
-
-/** Ends the alert of a cluster that was deleted while no process watched. Only its name in Fleet is known. */
-function endUnseen(state: CoreState, { identity, sharedAlert }: StreamState, now: number): DeliveryEffect[] {
-  const rule = sharedAlert && rulesFor(state, identity).findLast((it) => !it.suspended);
-  if (rule === undefined) return [];
-  const cluster = { namespace: identity.gitRepoNamespace, name: clusterNameIn(identity) };
-  const content = { target: rule.target, gitRepo: null, key: null, startedMs: now, cluster, failure: "" };
-  const message = composeNews({ ...content, event: "ClusterRemoved" }, now);
-  return reportNews(state.delivery, { identity, rule, message, isQuiet: true, likeness: noLikeness }, now).effects;
-}
-
-/** Orphans a deleted cluster's stream. Its queue is still sent if that stays true; after a restart the rule is set only here. */
-function leaveGone(state: CoreState, stream: StreamState, now: number): void {
-  const written = rulesFor(state, stream.identity).find((it) => it.target === stream.queue[0]?.target);
-  const saysGone = stream.queue.at(-1)?.event === "ClusterRemoved";
-  const rule = written && (saysGone || joinsOfNews(written) !== undefined ? sendingEvery(written) : written);
-  if (rule !== undefined) finishByRule(stream, rule);
-  const sendsQueue = rule?.order === "every" && !rule.suspended;
-  orphan(state.delivery, { stream, reason: sendsQueue ? "vacant" : "unreported" }, now);
-}
-
-/** The rules of the stream's destination, in each target. */
-function rulesFor({ notifications }: CoreState, identity: StreamIdentity): readonly Rule[] {
-  const rules = notifications.resolution.clusterRulesOf(identity.gitRepoNamespace);
-  return rules.filter((it) => asksForClusters(it) && isRuleOf(it, { ...identity, target: it.target }));
-}
-
-/** The subject of a stream that only records that its destination has asked for clusters. */
-const watchSubject = "clusters";
-
-/** True for streams about clusters, which belong to no GitRepo. */
-export function isOfCluster({ gitRepoName }: StreamIdentity): boolean {
-  return gitRepoName === "";
-}
-
-function asksForClusters(rule: Rule): boolean {
-  return clusterEvents.some((it) => mayAskFor(rule, { type: it }));
-}
-
-function nameOf({ notification, destination }: Rule): string {
-  return [notification.kind, notification.namespace, notification.name, destination].join("/");
-}
-
-export function stageOfCluster({ stagings, notifications }: CoreState, cluster: ClusterRecord, target = ""): Stage {
-  const sources = notifications.resolution.stageSourcesOf(cluster.namespace);
-  return stageOf({ target, cluster: stagings.clustersBy(sources).of(cluster) });
-}
-
-interface ClusterNews {
-  readonly rule: Rule;
-  readonly cluster: ClusterRecord;
-  readonly event: EventType;
-  readonly apps: Pick<MessageCluster, "apps" | "appCount"> | null;
-}
-
-function messageOf(state: CoreState, { rule: { target }, cluster, event, apps }: ClusterNews, now: number): Message {
-  const named = { namespace: cluster.namespace, name: cluster.displayName, ...apps };
-  const stages = [stageOfCluster(state, cluster, target)];
-  return composeNews(
-    { event, target, stages, gitRepo: null, key: null, startedMs: cluster.lastSeenMs, cluster: named, failure: "" },
-    now,
-  );
 }

@@ -34,15 +34,31 @@ export function bundleIdentity(
 
 const clusterPrefix = "cluster/";
 
-/** The name of the Cluster that a stream from `clusterIdentity` is about. */
-export function clusterNameIn({ subject }: StreamIdentity): string {
-  return subject.slice(clusterPrefix.length);
+/** The Cluster of a stream from `clusterIdentity` or `watchIdentity`, and the override of its receiver. Each may be "". */
+export function clusterIn({ subject }: StreamIdentity): { readonly name: string; readonly override: string } {
+  const [kind, first = "", second = ""] = subject.split("/");
+  return kind === watchSubject ? { name: "", override: first } : { name: first, override: second };
 }
 
-/** The stream of one cluster. It has no target, so a cluster that moves between targets keeps its stream. */
-export function clusterIdentity({ notification, destination }: ReportingRule, cluster: Named): StreamIdentity {
-  const subject = clusterPrefix + cluster.name;
+/**
+ * The stream of one cluster at one receiver (`ClusterReceiver.override`). It has no target, so a cluster that moves between
+ * targets keeps its stream.
+ */
+export function clusterIdentity({ notification, destination }: ReportingRule, cluster: Named, override = ""): StreamIdentity {
+  const subject = clusterPrefix + cluster.name + (override && `/${override}`);
   return { notification, destination, gitRepoNamespace: cluster.namespace, gitRepoName: "", target: "", subject };
+}
+
+/** The start of the subject of a stream that only records that a receiver has asked for a namespace's clusters. */
+export const watchSubject = "clusters";
+
+export function watchIdentity(rule: ReportingRule, namespace: string, override: string): StreamIdentity {
+  return { ...clusterIdentity(rule, { namespace, name: "" }), subject: watchSubject + (override && `/${override}`) };
+}
+
+/** True for streams about clusters, which belong to no GitRepo. */
+export function isOfCluster({ gitRepoName }: StreamIdentity): boolean {
+  return gitRepoName === "";
 }
 
 /** The start of the subjects of streams that report apps whose clusters are no longer targeted. */

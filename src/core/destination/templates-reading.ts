@@ -1,6 +1,5 @@
-import { isWebhook } from "../../destination/kinds.ts";
-import type { DestinationConfig } from "../../notification/rule.ts";
-import { isTemplate } from "../../template/is-template.ts";
+import { isTemplate } from "../template/is-template.ts";
+import { type DestinationConfig, isWebhook } from "./kinds.ts";
 
 /** The templates of a webhook's first request that name this field of the event. */
 export function templatesReading(

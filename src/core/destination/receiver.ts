@@ -1,0 +1,25 @@
+import { type DestinationConfig, isWebhook } from "./kinds.ts";
+import { templatesReading } from "./templates-reading.ts";
+
+/** What tells two receivers apart. A pager has one URL for all its services, and a key for each. */
+export function addressOf(config: DestinationConfig): string {
+  return isWebhook(config) ? JSON.stringify([config.urlSecret ?? config.url, config.query, config.channel, config.auth]) : "";
+}
+
+/** A cache, because this is asked for each message that waits. */
+const pagers = new WeakMap<DestinationConfig, boolean>();
+
+/** True if a failure opens something at the receiver that only a later message closes: an alert with a key, or an issue. */
+export function isPager(config: DestinationConfig): boolean {
+  const known =
+    pagers.get(config) ??
+    (isWebhook(config) && (config.followUp?.per === "failure" || templatesReading("alertKey", config).length > 0));
+  pagers.set(config, known);
+  return known;
+}
+
+/** True if a resolve at one destination also serves the other. A pager's body makes its keys, so it must be the same too. */
+export function isSameReceiver(one: DestinationConfig, other: DestinationConfig): boolean {
+  const bodyOf = (config: DestinationConfig) => (isWebhook(config) && isPager(config) ? config.body : "");
+  return addressOf(one) === addressOf(other) && bodyOf(one) === bodyOf(other);
+}

@@ -1,0 +1,91 @@
+import { type AlertedReceiver, receiverOf } from "../delivery/stream/alerted.ts";
+import type { StreamState } from "../delivery/stream/stream.ts";
+import { isWebhook } from "../destination/kinds.ts";
+import { isPager } from "../destination/receiver.ts";
+import { objectOf } from "../fleet/raw-value.ts";
+import type { SelectedGitRepo } from "../notification/resolving/match.ts";
+import type { Rule } from "../notification/rule.ts";
+import type { Notification } from "../notification/schema/notification.ts";
+import { parseNotification } from "../notification/schema/parse-notification.ts";
+import { apiVersion } from "../notification/schema/schema.ts";
+import type { CoreState } from "./core-state.ts";
+import { keyOf } from "./notification-set.ts";
+import { isRuleOf } from "./rule-for-deleted-git-repo.ts";
+
+// Makes the rule by which a receiver gets the end of a failure, after the configuration has changed. Whoever may write Deliveries
+// could forge what is stored there. So that is parsed as a Notification of the stream's namespace, and gets no more than one would.
+
+/** The rule that this process has paged by. It also covers a ClusterNotification whose fields cannot be stored or parsed again. */
+const pagedBy = new WeakMap<AlertedReceiver, Rule>();
+
+/** The record of the receiver that has just got the stream's failure. */
+export function describeReceiver({ identity, thread }: StreamState, rule: Rule): AlertedReceiver {
+  const receiver = { ...receiverOf(rule, identity), thread: thread ?? undefined };
+  if (isPager(rule.config)) pagedBy.set(receiver, rule);
+  return receiver;
+}
+
+/**
+ * The rule of a stream that has none in effect, for the end of its failure. A pager goes first. The other receivers get a copy
+ * of the end (core/active-rules/former-receivers.ts).
+ */
+export function ruleForEnd(state: CoreState, stream: StreamState): Rule | undefined {
+  const rules = (stream.alerted ?? []).flatMap((it) => formerRule(state, stream, it) ?? []);
+  return rules.findLast((it) => isPager(it.config)) ?? rules.at(-1);
+}
+
+/** A pager keeps the request that opened its alert. The present default says whether the rule is suspended. */
+export function formerRule(state: CoreState, stream: StreamState, receiver: AlertedReceiver): Rule | undefined {
+  const { notification, gitRepoNamespace } = stream.identity;
+  const present = underPresentDefault(state, stream, receiver);
+  const opening = pagedBy.get(receiver) ?? parsePager(state, stream, receiver);
+  const rule = opening ?? present;
+  if (rule === undefined || !isWebhook(rule.config)) return undefined;
+  const family = state.notifications.resolution.levels.in(gitRepoNamespace).find((it) => it.identity.name === notification.name);
+  const suspended = family === undefined || (present?.suspended ?? family.spec.suspend === true);
+  const { targets, target, timing } = present ?? rule;
+  return { ...rule, notification, targets, target, timing, suspended, order: "every", isFormer: true };
+}
+
+/** Applies the remembered overrides to the present default. */
+function underPresentDefault(state: CoreState, stream: StreamState, receiver: AlertedReceiver): Rule | undefined {
+  const { resolution } = state.notifications;
+  const { identity, queue } = stream;
+  const { notification, gitRepoNamespace: namespace } = identity;
+  const top = resolution.levels.in(namespace).filter((it) => !receiver.isAdded && keyOf(it.identity) === keyOf(notification));
+  const overrides = receiver.overrides.flatMap(({ name, written }, index) => {
+    // Of two overrides, the first was the workspace's. `rulesUnder` asks only whether a level selects all GitRepos or some.
+    const selection = index === 0 ? {} : { gitRepos: { names: ["some"] } };
+    return parseLevel({ namespace, name }, { overrides: notification.name, ...selection, destinations: [written] });
+  });
+  if (overrides.length < receiver.overrides.length) return undefined;
+  const { rules } = resolution.rulesUnder([...top, ...overrides], gitRepoOf(stream));
+  const inTarget = (target: string) => rules.find((it) => isRuleOf(it, { ...identity, target }));
+  // A target that only an override had is gone with it.
+  const found = inTarget(receiver.target ?? queue[0]?.target ?? identity.target) ?? inTarget("");
+  // 0.5.0 did not store the target of a cluster's alert.
+  const isUnplaced = identity.gitRepoName === "" && receiver.target === undefined;
+  return found ?? (isUnplaced ? rules.find((it) => it.destination === identity.destination) : undefined);
+}
+
+function parsePager({ notifications }: CoreState, stream: StreamState, { pager }: AlertedReceiver): Rule | undefined {
+  if (pager === undefined) return undefined;
+  const { notification, destination, gitRepoNamespace: namespace } = stream.identity;
+  // A ClusterNotification names the namespace of each Secret, and a Notification must not.
+  const withoutOwnNamespace = (key: string, value: unknown) =>
+    /secretRef$/i.test(key) && objectOf(value)["namespace"] === namespace ? { ...objectOf(value), namespace: undefined } : value;
+  const written: unknown = JSON.parse(JSON.stringify({ ...pager, name: destination }, withoutOwnNamespace));
+  const levels = parseLevel({ namespace, name: notification.name }, { destinations: [written] });
+  return notifications.resolution.rulesUnder(levels, gitRepoOf(stream)).rules[0];
+}
+
+/** Empty if the spec is invalid. */
+function parseLevel(metadata: { namespace: string; name: string }, spec: object): readonly Notification[] {
+  const parsed = parseNotification({ apiVersion, kind: "Notification", metadata, spec });
+  return parsed.kind === "valid" ? [parsed.notification] : [];
+}
+
+function gitRepoOf({ identity, repo, queue }: StreamState): SelectedGitRepo {
+  const { gitRepoNamespace: namespace, gitRepoName: name } = identity;
+  return { repo, branch: "", revision: "", ...queue[0]?.gitRepo, namespace, name, labels: {} };
+}
