@@ -50,6 +50,8 @@ export class VirtualStage {
   front = (_request: { readonly url: URL; readonly body: string }, pass: () => Promise<Response>) => pass();
   /** Stands between Signalman and the receiver. `take` carries the request out. */
   receiver = (_request: HttpRequest, take: () => HttpResponse) => take();
+  /** The value of a webhook's Secret. Without it, each Secret has the host's token. */
+  readSecret: ((reference: { readonly name: string }) => string) | undefined;
   /** Changes the Deliveries that a process loads at its start. */
   loaded = (documents: readonly DeliveryDocument[]) => documents;
   /** Turns the gauge of failing apps on, from the next `restart`. */
@@ -63,7 +65,9 @@ export class VirtualStage {
   readonly #watch: SimulatedWatch;
   readonly #store = new MemoryDeliveryStore();
   /** The last version of each, as the API server has it. */
-  readonly #notifications = new Map<string, object>();
+  readonly #notifications = new Map<string, { readonly metadata: { uid: string; creationTimestamp: string } }>();
+  /** A Notification that is created again has another uid. */
+  readonly #deleted: string[] = [];
   #generation = 0;
   readonly #abort = new AbortController();
   readonly #defects: string[] = [];
@@ -132,26 +136,39 @@ export class VirtualStage {
 
   /** With the namespace "", a ClusterNotification. */
   async notify(name: string, spec: object, inNamespace = namespace): Promise<void> {
+    this.applyNotification(name, spec, inNamespace);
+    await this.pass(restMs);
+  }
+
+  /** Like `notify`, but no time passes. */
+  applyNotification(name: string, spec: object, inNamespace = namespace): void {
     const generation = (this.#generation += 1);
+    const former = this.#notifications.get(`${inNamespace}/${name}`)?.metadata;
     const metadata = {
       name,
       ...(inNamespace !== "" && { namespace: inNamespace }),
-      uid: name,
+      uid: former?.uid ?? `${name}${"+".repeat(this.#deleted.filter((it) => it === name).length)}`,
       generation,
-      creationTimestamp: new Date(this.#clock.now()).toISOString(),
+      creationTimestamp: former?.creationTimestamp ?? new Date(this.#clock.now()).toISOString(),
     };
     const kind = inNamespace === "" ? "ClusterNotification" : "Notification";
     const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec };
     this.#notifications.set(`${inNamespace}/${name}`, object);
     this.#engine.feed({ kind: "notification", change: { kind: "put", object } });
-    await this.pass(restMs);
   }
 
   async deleteNotification(name: string): Promise<void> {
-    this.#notifications.delete(`${namespace}/${name}`);
-    const notification = { kind: "Notification", namespace, name, uid: name } as const;
-    this.#engine.feed({ kind: "notification", change: { kind: "remove", notification } });
+    this.removeNotification(name);
     await this.pass(restMs);
+  }
+
+  /** Like `deleteNotification`, but no time passes. */
+  removeNotification(name: string): void {
+    const uid = this.#notifications.get(`${namespace}/${name}`)?.metadata.uid ?? name;
+    this.#notifications.delete(`${namespace}/${name}`);
+    this.#deleted.push(name);
+    const notification = { kind: "Notification", namespace, name, uid } as const;
+    this.#engine.feed({ kind: "notification", change: { kind: "remove", notification } });
   }
 
   async pass(ms: number): Promise<void> {
@@ -235,7 +252,7 @@ export class VirtualStage {
       io: ({ rule }) => ({
         host: hostOf(rule.account),
         http,
-        secret,
+        secret: async (reference) => this.readSecret?.(reference) ?? token,
         histories: this.histories.store,
         inSlot: (slot, work) => slots.inSlot(slot, work),
       }),
