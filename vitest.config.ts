@@ -13,7 +13,7 @@ const withNock = [
 
 /** Whole stories under the virtual clock. They take minutes, so `npm run check` has them and `npm test` has not. */
 const stories = [
-  "test/stories/{apps,bundles,mishaps,pull-requests,random-worlds,stages,replay/truth}/*.test.ts",
+  "test/stories/{apps,bundles,edits,mishaps,pull-requests,random-worlds,stages,replay/truth}/*.test.ts",
   "test/stories/replay/recordings.test.ts",
 ];
 

@@ -12,7 +12,7 @@ import { shrink } from "../test/stories/pull-requests/shrink.ts";
 import type { Story } from "../test/stories/pull-requests/story.ts";
 import { timedStories } from "../test/stories/pull-requests/timed-stories.ts";
 import { type Counts, countsOf, countsText, traceLines } from "../test/stories/pull-requests/trace.ts";
-import { type Kind, kinds } from "../test/stories/random/kinds.ts";
+import { type Judged, type Kind, kinds, shrinkers } from "../test/stories/random/kinds.ts";
 import { knownStoryFaultOf } from "../test/stories/random/known-faults.ts";
 
 const faultStories = Object.fromEntries(Object.entries(knownFaults).map(([name, { story }]) => [name, story]));
@@ -28,8 +28,8 @@ Plays random git histories, and holds what pull requests are told against the fi
   --kind KIND   plays stories of a repository with several apps in their place: ${Object.keys(kinds).join(", ")}
   --host NAME   github or gitlab, which are simulated, or gitea, which is real (default github)
   --known       fails only for findings that show no known fault
-  --shrink      leaves out the acts that a finding does not need
-  --trace       shows after each round what was said
+  --shrink      leaves out the acts that a finding does not need; of the kinds, only for ${Object.keys(shrinkers).join(", ")}
+  --trace       shows after each round what was said; of the kinds, only for edits
   --help        says this`;
 
 function readOptions() {
@@ -106,17 +106,20 @@ async function judgeAll(options: Options, startHost: StartHost): Promise<number>
 }
 
 /** Returns the number of stories with a finding; with `--known`, with a new one. */
-async function judgeKind(kind: Kind, { seed: first, runs, known }: Options): Promise<number> {
+async function judgeKind(kind: Kind, { seed: first, runs, known, ...options }: Options): Promise<number> {
   let [failed, fresh] = [0, 0];
   for (let seed = first; seed < first + runs; seed += 1) {
-    const { story, findings } = await kinds[kind](seed);
-    if (findings.length === 0) continue;
+    const played: Judged = await kinds[kind](seed);
+    const { story, findings } = played;
+    if (findings.length === 0 && !options.trace) continue;
     const faults = new Set(findings.map((it) => knownStoryFaultOf(it, { kind, story })));
-    failed += 1;
+    if (findings.length > 0) failed += 1;
     if (faults.has(null)) fresh += 1;
     const named = [...faults].map((it) => (it === null ? "new" : `known fault: ${it}`));
     const heading = `npm run judge -- --kind ${kind} --runs 1 --seed ${seed}`;
-    console.log([heading, ...story, ...findings.map((it) => `✗ ${it}`), ...named].join("\n  "));
+    const shown = (options.shrink && findings.length > 0 && (await shrinkers[kind]?.(seed))) || played;
+    const trace = (options.trace && shown.trace) || [];
+    console.log([heading, ...shown.story, ...trace, ...shown.findings.map((it) => `✗ ${it}`), ...named].join("\n  "));
   }
   console.log(`${runs} stories from seed ${first}, ${failed} with a finding, ${fresh} with a new one`);
   return known ? fresh : failed;

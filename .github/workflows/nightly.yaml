@@ -50,7 +50,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [alerts, apps, bundles, clusters, mishaps, promotions, siblings]
+        kind: [alerts, apps, bundles, clusters, edits, mishaps, promotions, siblings]
     steps:
       - uses: actions/checkout@v5
         with:

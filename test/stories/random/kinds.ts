@@ -2,6 +2,7 @@ import { playAlerts } from "../apps/play-alerts.ts";
 import { playApps } from "../apps/play-apps.ts";
 import { playSiblings } from "../apps/play-siblings.ts";
 import { playBundles } from "../bundles/play-bundles.ts";
+import { playEdits, shrinkEdits } from "../edits/play-edits.ts";
 import { playMishaps } from "../mishaps/play-mishaps.ts";
 import { playPromotions } from "../stages/play-promotions.ts";
 import { differences } from "../stages/twins.ts";
@@ -13,6 +14,8 @@ export interface Judged {
   /** One line for each act. */
   readonly story: readonly string[];
   readonly findings: readonly string[];
+  /** The acts and the requests that followed, with their times. */
+  readonly trace?: readonly string[];
 }
 
 /** A twin doubles the time, so only each fifth story has one. */
@@ -39,9 +42,13 @@ export const kinds = {
   apps: playAppsAndTwin,
   bundles: playBundles,
   clusters: playClusters,
+  edits: playEdits,
   mishaps: playMishaps,
   promotions: playPromotionsAndTwin,
   siblings: playSiblings,
 } satisfies Record<string, (seed: number) => Promise<Judged>>;
 
 export type Kind = keyof typeof kinds;
+
+/** The kinds whose stories can be reduced to the acts that a finding needs. */
+export const shrinkers: Partial<Record<Kind, (seed: number) => Promise<Judged>>> = { edits: shrinkEdits };
