@@ -111,7 +111,7 @@ async function judgeKind(kind: Kind, { seed: first, runs, known, ...options }: O
   for (let seed = first; seed < first + runs; seed += 1) {
     const played: Judged = await kinds[kind](seed);
     const { story, findings } = played;
-    if (findings.length === 0 && !options.trace) continue;
+    if (findings.length === 0 && (!options.trace || options.shrink)) continue;
     const faults = new Set(findings.map((it) => knownStoryFaultOf(it, { kind, story })));
     if (findings.length > 0) failed += 1;
     if (faults.has(null)) fresh += 1;

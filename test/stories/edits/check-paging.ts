@@ -10,6 +10,8 @@ const limitsMs = {
   afterChange: { app: 13 * minuteMs, cluster: 20 * minuteMs },
   /** "Within about five minutes" of a corrected key. */
   afterRepair: 7 * minuteMs,
+  /** After a 503, the longest pause between two attempts is 15 minutes. */
+  afterPagerOutage: 17 * minuteMs,
   resolve: 20 * minuteMs,
   /** A request that was decided before an edit can arrive after it. */
   inFlight: minuteMs,
@@ -31,6 +33,7 @@ export function checkPaging(history: History): readonly string[] {
     ...history.outages.flatMap((it) => findLostPages(history, it, listPages(alerts, it))),
     ...history.outages.flatMap((it) => findRepeatedPages(history, it, listPages(alerts, it))),
     ...alerts.flatMap((it) => findStrayPage(history, it)),
+    ...alerts.flatMap((it) => findPageWhileSuspended(history, it)),
     ...alerts.flatMap((it) => findEarlyResolve(history, it, alerts)),
     ...alerts.flatMap((it) => findOpenAlert(history, it)),
   ];
@@ -83,15 +86,16 @@ function findLostPages(history: History, outage: Outage, pages: readonly Alert[]
 
 /** The first time at which the receiver has reported the outage, and has worked, for long enough. Infinity if there is none. */
 function findDueTime(history: History, outage: Outage, receiver: string): number {
-  const { latest, afterChange, afterRepair } = limitsMs;
+  const { latest, afterChange, afterRepair, afterPagerOutage } = limitsMs;
   const quietMs = afterChange[outage.kind];
   const changesMs = [...history.states.map((it) => it.fromMs), ...history.startsMs];
   const firstMs = outage.fromMs + latest[outage.kind];
-  const candidates = [firstMs, ...changesMs.flatMap((ms) => [ms + quietMs, ms + afterRepair])];
+  const candidates = [firstMs, ...changesMs.flatMap((ms) => [ms + quietMs, ms + afterRepair, ms + afterPagerOutage])];
   const isDue = (ms: number) =>
     ms >= firstMs &&
     !history.startsMs.some((it) => it > ms - quietMs && it <= ms) &&
     listStates(history, ms - quietMs, ms).every((it) => mustReport(it, outage, receiver)) &&
+    listStates(history, ms - afterPagerOutage, ms).every((it) => !it.isPagerDown) &&
     listStates(history, ms - afterRepair, ms).every((it) => it.accepts(receiver));
   return Math.min(...candidates.filter(isDue));
 }
@@ -114,6 +118,14 @@ function findStrayPage(history: History, alert: Alert): readonly string[] {
       state.findRoutes(outage).some((it) => it.receiver === alert.receiver && !it.isSuspended),
     );
   return [...alert.outages].some(isReported) ? [] : [`stray page: ${describeAlert(alert)} is for no outage that it reports`];
+}
+
+function findPageWhileSuspended(history: History, alert: Alert): readonly string[] {
+  const isSuspended = listStates(history, alert.openedMs - limitsMs.inFlight, alert.openedMs + 1).every((state) => {
+    const routes = [...alert.outages].flatMap((it) => state.findRoutes(it)).filter((it) => it.receiver === alert.receiver);
+    return routes.length > 0 && routes.every((it) => it.isSuspended);
+  });
+  return isSuspended ? [`page while suspended: ${describeAlert(alert)} was not wanted then`] : [];
 }
 
 function findEarlyResolve(history: History, alert: Alert, alerts: readonly Alert[]): readonly string[] {
@@ -139,7 +151,9 @@ function findOpenAlert(history: History, alert: Alert): readonly string[] {
     alert.openedMs < ms &&
     ms < alert.resolvedMs &&
     history.outages.every((it) => it.fromMs >= ms || it.toMs <= ms - limitsMs.resolve) &&
-    listStates(history, ms - limitsMs.resolve, ms).every((it) => !it.isSuspended && it.accepts(alert.receiver));
+    listStates(history, ms - limitsMs.resolve, ms).every(
+      (it) => !it.isSuspended && !it.isPagerDown && it.accepts(alert.receiver),
+    );
   const ms = [...history.states.map((it) => it.fromMs), history.endMs].find(isOverdue);
   return ms === undefined ? [] : [`open alert: ${describeAlert(alert)} is still open at ${formatTime(ms)}, when all is healthy`];
 }

@@ -4,13 +4,14 @@ export type Env = "prod" | "edge" | "dev";
 export type Team = "a" | "b";
 export type Service = "platform" | "shop" | "payments";
 
-/** The pager has two regions. `mistyped` answers 404 to everything. */
-export type Address = "us" | "eu" | "mistyped";
+/** The pager has two regions. `secret` is the URL of `eu`, read from a Secret. `mistyped` answers 404 to everything. */
+export type Address = "us" | "eu" | "secret" | "mistyped";
 
 export interface Webhook {
   /** `custom` is the preset pagerduty with a body of its own. */
   readonly preset: "pagerduty" | "custom" | "slack";
-  readonly address: Address;
+  /** If absent, it is inherited, or else the preset's, which is `us`. */
+  readonly address?: Address;
   /** The name of the Secret with the routing key. */
   readonly service: Service;
 }
@@ -22,13 +23,13 @@ export interface Target {
 
 /** A Notification. The one named `pager` is the default, and all others override it. */
 export interface Spec {
-  /** An absent `webhook` is inherited. */
   readonly webhook?: Webhook;
   readonly apps?: readonly string[];
   readonly team?: Team;
   readonly isProductionOnly?: boolean;
   readonly targets?: readonly Target[];
-  readonly isSuspended?: boolean;
+  /** Where `suspend: true` is written. */
+  readonly suspend?: "spec" | "destination";
   readonly typo?: "when" | "preset";
 }
 
@@ -46,6 +47,8 @@ export interface GitRepo {
   readonly apps: readonly string[];
   readonly clusters: readonly string[];
   readonly team: Team;
+  /** Set by the annotation `signalman.dev/suspend`. */
+  readonly isMuted?: boolean;
 }
 
 export interface Route {
@@ -66,45 +69,61 @@ export interface Subject {
 /** The spec that is in effect after `written` was applied. An invalid one can only suspend the last valid one. */
 export function selectEffectiveSpec(written: Spec, lastValid: Spec | undefined): Spec | undefined {
   if (written.typo === undefined) return written;
-  return lastValid !== undefined && written.isSuspended === true ? { ...lastValid, isSuspended: true } : lastValid;
+  return lastValid !== undefined && written.suspend !== undefined ? { ...lastValid, suspend: written.suspend } : lastValid;
 }
 
 /** The pagers that report a subject. */
 export function findRoutes(configuration: Configuration, { kind, name, clusters }: Subject): readonly Route[] {
   const { gitRepos, specs, envs } = configuration;
   const own = gitRepos.filter((it) => (kind === "app" ? it.apps : it.clusters).includes(name));
-  const levels = own.map((it) => selectLevels(specs, it));
-  const base = specs.get(defaultName)!;
+  const chains = own.map((it) => ({ levels: selectLevels(specs, it), isMuted: it.isMuted === true }));
+  const base = specs.get(defaultName);
   // A default that selects all GitRepos gets every cluster, even if overrides have moved all its apps.
-  if (kind === "cluster" && base.team === undefined) levels.push([base]);
-  return clusters.flatMap((cluster) => levels.flatMap((it) => mergeLevels(it, envs[cluster]!, kind) ?? []));
+  if (kind === "cluster" && base !== undefined && selectsAll(base))
+    chains.push({ levels: selectLevels(new Map([...specs].filter(([, it]) => selectsAll(it))), gitRepos[0]!), isMuted: false });
+  return clusters.flatMap((cluster) =>
+    chains.flatMap(({ levels, isMuted }) => {
+      const route = mergeLevels(levels, envs[cluster]!, kind);
+      return route === null ? [] : { ...route, isSuspended: route.isSuspended || isMuted };
+    }),
+  );
 }
 
-/** The default, and the override whose name comes first in the alphabet, as far as they select the GitRepo. */
+function selectsAll({ apps, team }: Spec): boolean {
+  return apps === undefined && team === undefined;
+}
+
+/** The default, an override for all GitRepos, and one for some. On each level, the first name in the alphabet wins. */
 function selectLevels(specs: Configuration["specs"], gitRepo: GitRepo): readonly Spec[] {
   const selecting = [...specs]
     .filter(([, { team = gitRepo.team, apps }]) => team === gitRepo.team && (apps?.includes(gitRepo.name) ?? true))
     .sort(([one], [other]) => (one < other ? -1 : 1));
-  const base = selecting.find(([name]) => name === defaultName);
-  const override = selecting.find(([name]) => name !== defaultName);
-  return [base, override].flatMap((it) => it?.[1] ?? []);
+  const base = selecting.find(([name]) => name === defaultName)?.[1];
+  const overrides = selecting.flatMap(([name, spec]) => (name === defaultName ? [] : spec));
+  return [base, overrides.find(selectsAll), overrides.find((it) => !selectsAll(it))].flatMap((it) => it ?? []);
 }
 
 function mergeLevels(levels: readonly Spec[], env: Env, kind: Subject["kind"]): Route | null {
   const layers = levels.flatMap((spec): Spec[] => [spec, ...(spec.targets ?? []).filter((it) => it.env === env)]);
-  let [merged, isProductionOnly] = [undefined as Webhook | undefined, false];
-  for (const { webhook, ...layer } of layers) {
-    if (webhook === undefined) continue;
-    // Another preset inherits nothing.
-    const inherits = merged !== undefined && (merged.preset === "slack") === (webhook.preset === "slack");
-    isProductionOnly = (inherits && isProductionOnly) || layer.isProductionOnly === true;
-    merged = inherits && merged?.preset === "custom" ? { ...webhook, preset: "custom" } : webhook;
-  }
-  if (merged === undefined || merged.preset === "slack" || (isProductionOnly && env === "dev")) return null;
+  const merged = layers.filter((it) => it.webhook !== undefined).reduce(mergeDestination, {});
+  const { webhook } = merged;
+  if (webhook === undefined || webhook.preset === "slack" || (merged.isProductionOnly === true && env === "dev")) return null;
+  const { address = "us", service, preset } = webhook;
   return {
-    receiver: `${merged.address}/${merged.service}`,
-    isSuspended: levels.some((it) => it.isSuspended === true),
+    receiver: `${address === "secret" ? "eu" : address}/${service}`,
+    isSuspended: merged.suspend === "destination" || levels.some((it) => it.suspend === "spec"),
     // By default, a preset with a body of its own gets no cluster events.
-    isRequired: kind === "app" || merged.preset !== "custom",
+    isRequired: kind === "app" || preset !== "custom",
+  };
+}
+
+/** A destination is merged field by field, but one with another preset inherits nothing. */
+function mergeDestination(upper: Spec, lower: Spec): Spec {
+  const [above, own] = [upper.webhook, lower.webhook!];
+  if (above === undefined || (above.preset === "slack") !== (own.preset === "slack")) return lower;
+  return {
+    webhook: { ...above, ...own, ...(above.preset === "custom" && { preset: "custom" }) },
+    isProductionOnly: upper.isProductionOnly === true || lower.isProductionOnly === true,
+    ...([upper.suspend, lower.suspend].includes("destination") && { suspend: "destination" }),
   };
 }

@@ -25,6 +25,7 @@ export function drawStory(seed: number): Story {
     envs: { c1: "prod", c2: dice.pick(["prod", "edge"]), c3: dice.pick(envs) },
     gitRepos,
     spec,
+    isClusterWide: dice.chance(0.25),
     steps: Array.from({ length: stepCount }, () => plot.drawStep()),
   };
 }
@@ -43,7 +44,7 @@ function drawGitRepos(dice: Dice, clusters: readonly string[]): readonly GitRepo
 function drawWebhook(dice: Dice): Webhook {
   return {
     preset: dice.weighted({ pagerduty: 6, custom: 2, slack: 1 }),
-    address: dice.weighted({ us: 7, eu: 3, mistyped: 1 }),
+    ...(dice.chance(0.75) && { address: dice.weighted({ us: 4, eu: 3, secret: 1, mistyped: 1 }) }),
     service: dice.chance(0.3) ? "platform" : dice.pick(services),
   };
 }
@@ -60,7 +61,7 @@ class Plot {
   readonly #down = new Set<string>();
   readonly #silent = new Set<string>();
   readonly #overrides = new Set<string>();
-  /** The acts that undo a typo, a suspension or a wrong key. */
+  /** The acts that undo the faults so far. */
   readonly #repairs: Act[] = [];
 
   constructor(dice: Dice, gitRepos: readonly GitRepo[], clusters: readonly string[]) {
@@ -73,7 +74,7 @@ class Plot {
     const group = dice.weighted({
       health: isHealthy ? 16 : 6,
       edit: 7,
-      fault: 2.5,
+      fault: 3,
       repair: 2 * this.#repairs.length,
       restart: 1,
     });
@@ -119,6 +120,7 @@ class Plot {
     const kind = dice.weighted({
       labelCluster: 3,
       labelGitRepo: 2,
+      untarget: 0.7,
       editDefault: 4,
       create: unused.length > 0 ? 4 : 0,
       editOverride: 1.5 * this.#overrides.size,
@@ -126,6 +128,7 @@ class Plot {
     });
     if (kind === "labelCluster") return { kind, cluster: dice.pick(this.#clusters), env: dice.pick(envs) };
     if (kind === "labelGitRepo") return { kind, gitRepo: dice.pick(this.#gitRepos).name, team: dice.pick(["a", "b", "b"]) };
+    if (kind === "untarget") return { kind, gitRepo: dice.pick(this.#gitRepos).name, cluster: dice.pick(this.#clusters) };
     if (kind === "editDefault") return { kind: "edit", name: defaultName, change: this.#drawDefaultChange() };
     const name = dice.pick(kind === "create" ? unused : [...this.#overrides]);
     if (kind === "editOverride") {
@@ -149,20 +152,33 @@ class Plot {
 
   #drawSelection(): Pick<Spec, "apps" | "team"> {
     const names = this.#gitRepos.map((it) => it.name);
-    return this.#dice.chance(0.3) ? { team: "b" } : { apps: this.#drawSome(names, 0.2) };
+    const kind = this.#dice.weighted({ names: 6, team: 3, all: 1 });
+    if (kind === "all") return {};
+    return kind === "team" ? { team: "b" } : { apps: this.#drawSome(names, 0.2) };
   }
 
   #drawFault(): Act {
     const dice = this.#dice;
-    const kind = dice.weighted({ typo: 4, suspend: 3, secret: 3 });
-    if (kind === "secret") {
-      const service: Service = dice.chance(0.6) ? "platform" : dice.pick(services);
-      this.#repairs.push({ kind: "rotateSecret", service });
-      return { kind: "breakSecret", service };
-    }
-    const name = dice.pick([defaultName, defaultName, ...this.#overrides]);
-    this.#repairs.push({ kind: "edit", name, change: kind === "typo" ? { typo: null } : { isSuspended: false } });
-    return { kind: "edit", name, change: kind === "typo" ? { typo: dice.pick(["when", "preset"]) } : { isSuspended: true } };
+    const service: Service = dice.chance(0.6) ? "platform" : dice.pick(services);
+    const [name, gitRepo] = [dice.pick([defaultName, defaultName, ...this.#overrides]), dice.pick(this.#gitRepos).name];
+    const edit = (change: SpecChange): Act => ({ kind: "edit", name, change });
+    const pairs = {
+      typo: [edit({ typo: dice.pick(["when", "preset"]) }), edit({ typo: null })],
+      suspend: [edit({ suspend: dice.pick(["spec", "destination"]) }), edit({ suspend: null })],
+      secret: [
+        { kind: "breakSecret", service },
+        { kind: "rotateSecret", service },
+      ],
+      mute: [
+        { kind: "mute", gitRepo },
+        { kind: "unmute", gitRepo },
+      ],
+      pager: [{ kind: "stopPager" }, { kind: "startPager" }],
+      delete: [{ kind: "delete", name: defaultName }, { kind: "restoreDefault" }],
+    } satisfies Record<string, [Act, Act]>;
+    const [fault, repair] = pairs[dice.weighted({ typo: 4, suspend: 3, secret: 3, mute: 1, pager: 1, delete: 0.7 })];
+    this.#repairs.push(repair);
+    return fault;
   }
 
   /** One of the items, and each other one with the given probability. */

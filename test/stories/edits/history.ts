@@ -15,7 +15,9 @@ export interface State {
   readonly findRoutes: (subject: Subject) => readonly Route[];
   /** False for a wrong URL, and while the Secret has a wrong key. */
   readonly accepts: (receiver: string) => boolean;
-  /** True if any Notification is suspended. */
+  /** True while the pager answers 503. */
+  readonly isPagerDown: boolean;
+  /** True if anything is suspended or muted, or the default is deleted. */
   readonly isSuspended: boolean;
 }
 

@@ -1,5 +1,13 @@
 import type { HttpRequest, HttpResponse } from "../../../src/http/request.ts";
 
+/** No request leaves the process: the stage hands each one to `Pager`. */
+export const urls = {
+  us: "https://events.pagerduty.com/v2/enqueue",
+  eu: "https://events.eu.pagerduty.com/v2/enqueue",
+  mistyped: "https://events.pagerduty.com/v2/enqeue",
+  chat: "https://chat.example.com/hook",
+};
+
 /** A request that the pager has accepted. */
 export interface PagerEvent {
   readonly ms: number;
@@ -27,11 +35,13 @@ export class Pager {
   readonly events: PagerEvent[] = [];
   /** The service of each routing key. A rotation adds a key for the same service. */
   readonly services = new Map<string, string>();
+  isDown = false;
 
   receive({ url, body }: HttpRequest, ms: number): HttpResponse {
-    const [region] = new URL(url).hostname.split(".");
-    if (region === "chat") return respond(200);
-    if (region === "mistyped") return respond(404);
+    if (url === urls.chat) return respond(200);
+    const region = (["us", "eu"] as const).find((it) => urls[it] === url);
+    if (region === undefined) return respond(404);
+    if (this.isDown) return respond(503);
     const { routing_key: routingKey = "", event_action: action, dedup_key: key, payload } = JSON.parse(body) as Body;
     const service = this.services.get(routingKey);
     if (service === undefined || !["trigger", "resolve"].includes(action) || !key) return respond(400);

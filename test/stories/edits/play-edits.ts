@@ -53,6 +53,7 @@ export async function shrinkEdits(seed: number) {
     const { [field]: removed, ...spec } = story.spec;
     if (removed !== undefined) await tryStory({ ...story, spec });
   }
+  await tryStory({ ...story, isClusterWide: false });
   return played;
 }
 

@@ -10,11 +10,13 @@ export type Act =
   | { readonly kind: "disconnect" | "reconnect"; readonly clusters: readonly string[] }
   | { readonly kind: "labelCluster"; readonly cluster: string; readonly env: Env }
   | { readonly kind: "labelGitRepo"; readonly gitRepo: string; readonly team: Team }
+  | { readonly kind: "mute" | "unmute"; readonly gitRepo: string }
+  | { readonly kind: "untarget"; readonly gitRepo: string; readonly cluster: string }
   | { readonly kind: "create"; readonly name: string; readonly spec: Spec }
   | { readonly kind: "edit"; readonly name: string; readonly change: SpecChange }
   | { readonly kind: "delete"; readonly name: string }
   | { readonly kind: "breakSecret" | "rotateSecret"; readonly service: Service }
-  | { readonly kind: "restart" | "wait" };
+  | { readonly kind: "restoreDefault" | "stopPager" | "startPager" | "restart" };
 
 export type Step = Act & {
   /** The time until the next step. */
@@ -28,23 +30,32 @@ export interface Story extends Omit<Configuration, "specs"> {
   readonly seed: number;
   /** The default at the start. */
   readonly spec: Spec;
+  /** The default is a ClusterNotification. */
+  readonly isClusterWide?: boolean;
   readonly steps: readonly Step[];
 }
 
 /** One line for the fleet, one for the default, and one for each step. */
-export function describeStory({ envs, gitRepos, spec, steps }: Story): readonly string[] {
+export function describeStory({ envs, gitRepos, spec, isClusterWide, steps }: Story): readonly string[] {
   const clusters = Object.entries(envs).map(([name, env]) => `${name} is ${env}`);
   const places = gitRepos.map(
     (it) => `${it.name}${it.apps.length > 1 ? ` (${it.apps.join(", ")})` : ""} of team ${it.team} on ${it.clusters.join(" ")}`,
   );
   return [
     `${clusters.join(", ")}; ${places.join("; ")}`,
-    `${defaultName}: ${describeChange(spec)}`,
+    `${isClusterWide === true ? "ClusterNotification " : ""}${defaultName}: ${describeChange(spec)}`,
     ...steps.map(
       (it) => `${describeAct(it)}${it.isWhileStopped === true ? " while Signalman is stopped" : ""}; ${it.minutes} min`,
     ),
   ];
 }
+
+const plainActs = {
+  restoreDefault: `create ${defaultName} again`,
+  stopPager: "the pager answers 503",
+  startPager: "the pager works again",
+  restart: "restart",
+};
 
 export function describeAct(act: Act): string {
   switch (act.kind) {
@@ -59,6 +70,11 @@ export function describeAct(act: Act): string {
       return `label ${act.cluster} env=${act.env}`;
     case "labelGitRepo":
       return `label ${act.gitRepo} team=${act.team}`;
+    case "mute":
+    case "unmute":
+      return `${act.kind} ${act.gitRepo} by its annotation`;
+    case "untarget":
+      return `remove ${act.cluster} from the targets of the GitRepo ${act.gitRepo}`;
     case "create":
       return `create ${act.name}: ${describeChange(act.spec)}`;
     case "edit":
@@ -70,11 +86,11 @@ export function describeAct(act: Act): string {
     case "rotateSecret":
       return `put a new valid key into the Secret ${act.service}`;
     default:
-      return act.kind;
+      return plainActs[act.kind];
   }
 }
 
-function describeChange({ webhook, apps, team, isProductionOnly, targets, isSuspended, typo }: SpecChange): string {
+function describeChange({ webhook, apps, team, isProductionOnly, targets, suspend, typo }: SpecChange): string {
   const describeTarget = (it: NonNullable<typeof targets>[number]) =>
     it.webhook === undefined ? it.env : `${it.env} to ${describeWebhook(it.webhook)}`;
   return [
@@ -84,7 +100,7 @@ function describeChange({ webhook, apps, team, isProductionOnly, targets, isSusp
     webhook && `send to ${describeWebhook(webhook)}`,
     isProductionOnly !== undefined && (isProductionOnly ? "only production" : "all stages"),
     targets && `targets [${targets.map(describeTarget).join(", ")}]`,
-    isSuspended !== undefined && (isSuspended ? "suspend" : "resume"),
+    suspend !== undefined && (suspend ? `suspend the ${suspend}` : "resume"),
     typo !== undefined && (typo ? `typo in ${typo}` : "revert the typo"),
   ]
     .filter(Boolean)
@@ -92,5 +108,7 @@ function describeChange({ webhook, apps, team, isProductionOnly, targets, isSusp
 }
 
 function describeWebhook({ preset, address, service }: Webhook): string {
-  return preset === "slack" ? "Slack" : `${address}/${service}${preset === "custom" ? " with its own body" : ""}`;
+  return preset === "slack"
+    ? "Slack"
+    : `${address ?? "(inherited)"}/${service}${preset === "custom" ? " with its own body" : ""}`;
 }

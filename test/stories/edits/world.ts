@@ -3,11 +3,11 @@ import { treeOfFiles, workload } from "../../../simulator/world/fleet-tree-of-fi
 import { VirtualClock } from "../../../src/clock/virtual-clock.ts";
 import type { TeamHost } from "../pull-requests/team-host.ts";
 import { VirtualStage } from "../pull-requests/virtual-stage.ts";
-import { defaultName, findRoutes, selectEffectiveSpec, type Service, type Spec, type Subject } from "./configuration.ts";
+import { defaultName, findRoutes, type GitRepo, type Service, type Subject } from "./configuration.ts";
 import { type History, minuteMs, type Outage } from "./history.ts";
-import { Pager } from "./pager.ts";
-import { type Act, describeAct, type SpecChange, type Step, type Story } from "./story.ts";
-import { writeSpec } from "./write-spec.ts";
+import { Notifications } from "./notifications.ts";
+import { Pager, urls } from "./pager.ts";
+import { type Act, describeAct, type Step, type Story } from "./story.ts";
 
 export const services: readonly Service[] = ["platform", "shop", "payments"];
 
@@ -26,9 +26,8 @@ export class EditedWorld {
   readonly #outages: Outage[] = [];
   readonly #states: History["states"][number][] = [];
   readonly #startsMs: number[] = [];
-  readonly #written = new Map<string, Spec>();
-  readonly #lastValid = new Map<string, Spec>();
-  readonly #secrets = new Map<string, string>();
+  readonly #notifications: Notifications;
+  readonly #secrets = new Map([["url", urls.eu]]);
   readonly #story: Story;
   #envs: Story["envs"];
   #gitRepos: Story["gitRepos"];
@@ -36,6 +35,7 @@ export class EditedWorld {
   constructor(story: Story) {
     [this.#story, this.#envs, this.#gitRepos] = [story, story.envs, story.gitRepos];
     this.stage = new VirtualStage({ clock: this.#clock, host, seed: story.seed, fleetTimings: recordedTimings });
+    this.#notifications = new Notifications(this.stage, story.isClusterWide === true);
     this.stage.receiver = (request) => this.pager.receive(request, this.nowMs);
     this.stage.readSecret = ({ name }) => this.#secrets.get(name)!;
     for (const service of services) this.#rotateSecret(service);
@@ -69,11 +69,11 @@ export class EditedWorld {
       if (fleet.clusterNames.includes(name)) fleet.setClusterLabels(name, { env });
       else fleet.addCluster({ name, labels: { env } });
     for (const { name, apps, clusters, team } of this.#gitRepos) {
-      const targets = clusters.map((clusterName) => ({ name: clusterName, clusterName, matchLabels: {} }));
+      const targets = writeTargets(clusters);
       const paths = apps.map((it) => `apps/${it}`);
       fleet.addGitRepo({ name, repo: host.url, paths, targets, labels: { team }, pollingIntervalMs: 30 * minuteMs });
     }
-    this.#apply(defaultName, this.#story.spec);
+    this.#notifications.apply(defaultName, this.#story.spec);
     this.#recordState();
     // On a new cluster, an app has half an hour to start.
     await this.stage.pass(35 * minuteMs);
@@ -93,15 +93,15 @@ export class EditedWorld {
     await this.stage.pass(step.minutes * minuteMs);
   }
 
-  /** The steps after which all is healthy and each pager works. Typos stay, because they must not matter. */
+  /** The steps after which all is healthy and each pager works. */
   listRepairs(): readonly Step[] {
     const acts: Act[] = [
       { kind: "reconnect", clusters: Object.keys(this.#envs) },
       { kind: "recover", apps: this.#gitRepos.flatMap((it) => it.apps) },
       ...this.#listBrokenServices().map((service) => ({ kind: "rotateSecret", service }) as const),
-      ...[...this.#listEffectiveSpecs()]
-        .filter(([, spec]) => spec.isSuspended === true)
-        .map(([name]) => ({ kind: "edit", name, change: { isSuspended: false, typo: null } }) as const),
+      ...this.#gitRepos.filter((it) => it.isMuted).map((it) => ({ kind: "unmute", gitRepo: it.name }) as const),
+      ...(this.pager.isDown ? [{ kind: "startPager" } as const] : []),
+      ...this.#notifications.listRepairs(),
     ];
     return acts.map((act, index) => ({ ...act, minutes: index === acts.length - 1 ? 30 : 1 }));
   }
@@ -124,15 +124,25 @@ export class EditedWorld {
         this.#envs = { ...this.#envs, [act.cluster]: act.env };
         return fleet.setClusterLabels(act.cluster, { env: act.env });
       case "labelGitRepo":
-        this.#gitRepos = this.#gitRepos.map((it) => (it.name === act.gitRepo ? { ...it, team: act.team } : it));
+        this.#updateGitRepo(act.gitRepo, { team: act.team });
         return fleet.changeGitRepo(act.gitRepo, { labels: { team: act.team } });
+      case "mute":
+      case "unmute":
+        this.#updateGitRepo(act.gitRepo, { isMuted: act.kind === "mute" });
+        return fleet.annotateGitRepo(act.gitRepo, act.kind === "mute" ? { "signalman.dev/suspend": "true" } : {});
+      case "untarget":
+        return this.#untarget(act.gitRepo, act.cluster);
       case "create":
-        return this.#apply(act.name, act.spec);
+        return this.#notifications.apply(act.name, act.spec);
       case "edit":
-        return this.#edit(act.name, act.change);
+        return this.#notifications.edit(act.name, act.change);
       case "delete":
-        this.#lastValid.delete(act.name);
-        if (this.#written.delete(act.name)) this.stage.removeNotification(act.name);
+        return this.#notifications.delete(act.name);
+      case "restoreDefault":
+        return this.#notifications.restoreDefault();
+      case "stopPager":
+      case "startPager":
+        this.pager.isDown = act.kind === "stopPager";
         return;
       case "breakSecret":
         return void this.#secrets.set(act.service, "not-a-routing-key");
@@ -142,18 +152,20 @@ export class EditedWorld {
     }
   }
 
-  #edit(name: string, change: SpecChange): void {
-    const written = this.#written.get(name);
-    if (written === undefined) return;
-    const spec: Spec = Object.fromEntries(Object.entries({ ...written, ...change }).filter(([, value]) => value !== null));
-    // It is not specified whether an override that was never valid can suspend its default.
-    if (spec.typo === undefined || spec.isSuspended !== true || this.#lastValid.has(name)) this.#apply(name, spec);
+  #updateGitRepo(name: string, change: Partial<GitRepo>): void {
+    this.#gitRepos = this.#gitRepos.map((it) => (it.name === name ? { ...it, ...change } : it));
   }
 
-  #apply(name: string, spec: Spec): void {
-    this.#written.set(name, spec);
-    if (spec.typo === undefined) this.#lastValid.set(name, spec);
-    this.stage.applyNotification(name, writeSpec(name, spec));
+  /** Uninstalls a GitRepo's apps from a cluster, which ends their outages there. */
+  #untarget(name: string, cluster: string): void {
+    const { apps, clusters: before } = this.#gitRepos.find((it) => it.name === name)!;
+    const clusters = before.filter((it) => it !== cluster);
+    const outages = apps.flatMap((it) => this.#findOutage(it) ?? []).filter((it) => it.clusters.includes(cluster));
+    // The history cannot express an outage that ends on only some of its clusters.
+    if (clusters.length === 0 || !this.stage.fleet.isOnline(cluster) || outages.some((it) => it.clusters.length > 1)) return;
+    for (const outage of outages) outage.toMs = this.nowMs;
+    this.#updateGitRepo(name, { clusters });
+    this.stage.fleet.changeGitRepo(name, { targets: writeTargets(clusters) });
   }
 
   #rotateSecret(service: Service): void {
@@ -203,19 +215,19 @@ export class EditedWorld {
     return services.filter((it) => !this.pager.services.has(this.#secrets.get(it)!));
   }
 
-  #listEffectiveSpecs(): ReadonlyMap<string, Spec> {
-    const all = [...this.#written].map(([name, spec]) => [name, selectEffectiveSpec(spec, this.#lastValid.get(name))] as const);
-    return new Map(all.flatMap(([name, spec]) => (spec === undefined ? [] : [[name, spec]])));
-  }
-
   #recordState(): void {
-    const configuration = { specs: this.#listEffectiveSpecs(), envs: this.#envs, gitRepos: this.#gitRepos };
+    const configuration = { specs: this.#notifications.inEffect, envs: this.#envs, gitRepos: this.#gitRepos };
     const broken = this.#listBrokenServices();
     this.#states.push({
       fromMs: this.nowMs,
       findRoutes: (subject) => findRoutes(configuration, subject),
       accepts: (receiver) => !receiver.startsWith("mistyped/") && !broken.some((it) => receiver.endsWith(`/${it}`)),
-      isSuspended: [...configuration.specs.values()].some((it) => it.isSuspended === true),
+      isPagerDown: this.pager.isDown,
+      isSuspended: this.#notifications.listRepairs().length > 0 || this.#gitRepos.some((it) => it.isMuted),
     });
   }
+}
+
+function writeTargets(clusters: readonly string[]) {
+  return clusters.map((clusterName) => ({ name: clusterName, clusterName, matchLabels: {} }));
 }

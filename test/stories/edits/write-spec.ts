@@ -1,4 +1,5 @@
 import { defaultName, type Spec, type Webhook } from "./configuration.ts";
+import { urls } from "./pager.ts";
 
 /** What `signalman preset pagerduty` prints, with another severity. */
 const customBody = `{
@@ -13,12 +14,14 @@ const customBody = `{
 }`;
 
 /** Writes the `spec` of a Notification as an operator would. */
-export function writeSpec(name: string, spec: Spec): object {
-  const { webhook, apps, team, targets = [], isSuspended = false, typo } = spec;
+export function writeSpec(name: string, spec: Spec, isClusterWide: boolean): object {
+  const { webhook, apps, team, targets = [], suspend, typo } = spec;
+  const writeWebhook = (it: Webhook) => writeWebhookIn(it, isClusterWide ? { namespace: "signalman" } : {});
   const destination = {
     name: "pager",
     ...(spec.isProductionOnly === true && { when: "production" }),
     ...(webhook !== undefined && { webhook: writeWebhook(webhook) }),
+    ...(suspend === "destination" && { suspend: true }),
     ...(typo === "when" && { when: "prodcution" }),
     ...(typo === "preset" && { webhook: { ...(webhook !== undefined && writeWebhook(webhook)), preset: "pagerdutty" } }),
   };
@@ -31,18 +34,18 @@ export function writeSpec(name: string, spec: Spec): object {
     ...(name !== defaultName && { overrides: defaultName }),
     ...(apps !== undefined && { gitRepos: { names: apps } }),
     ...(team !== undefined && { gitRepos: { selector: { matchLabels: { team } } } }),
-    ...(isSuspended && { suspend: true }),
+    ...(suspend === "spec" && { suspend: true }),
     ...(targets.length > 0 && { targets: writtenTargets }),
     destinations: [destination],
   };
 }
 
-function writeWebhook({ preset, address, service }: Webhook): object {
-  if (preset === "slack") return { preset, url: "https://chat.example.com/hook" };
+function writeWebhookIn({ preset, address, service }: Webhook, secrets: { namespace?: string }): object {
+  if (preset === "slack") return { preset, url: urls.chat };
   return {
     preset: "pagerduty",
-    url: `https://${address}.pager.example.com/v2/enqueue`,
-    auth: { body: { secretRef: { name: service, key: "routingKey" } } },
+    ...(address === "secret" ? { urlSecretRef: { ...secrets, name: "url", key: "url" } } : address && { url: urls[address] }),
+    auth: { body: { secretRef: { ...secrets, name: service, key: "routingKey" } } },
     ...(preset === "custom" && { body: customBody }),
   };
 }

@@ -163,11 +163,12 @@ export class VirtualStage {
   }
 
   /** Like `deleteNotification`, but no time passes. */
-  removeNotification(name: string): void {
-    const uid = this.#notifications.get(`${namespace}/${name}`)?.metadata.uid ?? name;
-    this.#notifications.delete(`${namespace}/${name}`);
+  removeNotification(name: string, inNamespace = namespace): void {
+    const uid = this.#notifications.get(`${inNamespace}/${name}`)?.metadata.uid ?? name;
+    this.#notifications.delete(`${inNamespace}/${name}`);
     this.#deleted.push(name);
-    const notification = { kind: "Notification", namespace, name, uid } as const;
+    const kind = inNamespace === "" ? "ClusterNotification" : "Notification";
+    const notification = { kind, namespace: inNamespace, name, uid } as const;
     this.#engine.feed({ kind: "notification", change: { kind: "remove", notification } });
   }
 

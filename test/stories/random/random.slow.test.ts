@@ -10,11 +10,11 @@ const seeds: Readonly<Record<Kind, readonly number[]>> = {
   alerts: isNight ? [...upTo(12), 112_107] : upTo(1),
   apps: upTo(isNight ? 12 : 1),
   bundles: [1, 7_100_249, ...(isNight ? [2, 3, 10, 27, 36, 103, 106, 152, 184, 188, 212, 217, 229, 302] : [])],
-  clusters: upTo(isNight ? 12 : 2),
+  clusters: upTo(isNight ? 12 : 1),
   edits: upTo(isNight ? 40 : 4),
   mishaps: upTo(isNight ? 8 : 1),
   promotions: upTo(isNight ? 6 : 1),
-  siblings: isNight ? [...upTo(12), 112_005, 112_029] : [1, 6],
+  siblings: isNight ? [...upTo(12), 112_005, 112_029] : upTo(1),
 };
 
 test.each(Object.entries(seeds).flatMap(([kind, all]) => all.map((seed) => [kind as Kind, seed] as const)))(
