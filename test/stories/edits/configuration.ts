@@ -75,11 +75,13 @@ export function selectEffectiveSpec(written: Spec, lastValid: Spec | undefined):
 /** The pagers that report a subject. */
 export function findRoutes(configuration: Configuration, { kind, name, clusters }: Subject): readonly Route[] {
   const { gitRepos, specs, envs } = configuration;
+  const base = specs.get(defaultName);
+  // An override without its default sends nothing.
+  if (base === undefined) return [];
   const own = gitRepos.filter((it) => (kind === "app" ? it.apps : it.clusters).includes(name));
   const chains = own.map((it) => ({ levels: selectLevels(specs, it), isMuted: it.isMuted === true }));
-  const base = specs.get(defaultName);
   // A default that selects all GitRepos gets every cluster, even if overrides have moved all its apps.
-  if (kind === "cluster" && base !== undefined && selectsAll(base))
+  if (kind === "cluster" && selectsAll(base))
     chains.push({ levels: selectLevels(new Map([...specs].filter(([, it]) => selectsAll(it))), gitRepos[0]!), isMuted: false });
   return clusters.flatMap((cluster) =>
     chains.flatMap(({ levels, isMuted }) => {
