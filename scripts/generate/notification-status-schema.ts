@@ -43,6 +43,14 @@ export const notificationStatusSchema = z.strictObject({
   streams: streams.optional().describe("The number of streams, and their state."),
   lastSentTime: z.string().optional().describe("When the last message was sent, RFC 3339; absent if none was sent."),
   lastError: lastError.optional(),
+  lastValid: z
+    .strictObject({
+      uid: z.string().describe("The uid of the object that the spec belongs to."),
+      generation: z.number().int().describe("The generation of that spec."),
+      spec: z.string().describe('The spec as JSON; "" if it is larger than 256 KiB.'),
+    })
+    .optional()
+    .describe("The last valid spec. It stays in effect while the current spec is invalid."),
   shards: z
     .record(z.string().max(63), shard)
     .optional()

@@ -119,6 +119,9 @@ targets:
       Not sent, because something is wrong:
         Notification fleet-default/broken: spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host. [InvalidUrl]
 
+      Invalid:
+        Notification fleet-default/broken: No generation is in effect.
+
       Not about this GitRepo (spec.gitRepos):
         Notification fleet-default/others
       ",
@@ -126,12 +129,15 @@ targets:
     `);
   });
 
-  test("an invalid override mutes the ClusterNotification", async () => {
+  test("after an invalid edit, shows the rules and the generation of the last valid spec", async () => {
     addGitRepo("fleet-default");
-    add("clusterNotification", "deployments", platform);
-    add("notification", "deployments", "destinations: [{ name: x, webhook: { url: 'ftp://x' } }]");
+    const identity = { namespace: "fleet-default", name: "pager" };
+    const specWith = (url: string) => ({ destinations: [{ name: "x", webhook: { url } }] });
+    const { uid } = objects.create(kinds.notification, { metadata: identity, spec: specWith("ftp://x") }, { nowMs: 0 }).metadata;
+    const lastValid = { uid, generation: 7, spec: JSON.stringify(specWith("https://saved.example.com")) };
+    objects.patch(kinds.notification, { ...identity, patch: { status: { lastValid } } }, { nowMs: 0, subresource: "status" });
     const { stdout } = await explained("fleet-default/shop", "--notifications");
-    expect(stdout).toContain("  muted by Notification fleet-default/deployments, which is invalid\n");
+    expect(stdout).toMatch(/saved.example.com.*InvalidUrl.*fleet-default\/pager: Generation 7 stays in effect/s);
   });
 
   test("a final destination shows the platform's values, and is muted by nothing in the namespace", async () => {

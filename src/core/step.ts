@@ -5,8 +5,7 @@ import { takeWorkloadAnswer } from "./reconcile/explain-judgements.ts";
 import { isOfCluster } from "./reports/events/cluster-news.ts";
 import { checkClusters, noteClusterChange } from "./reconcile/check-clusters.ts";
 import { touchClusters } from "./state/cluster-watch.ts";
-import type { Note } from "./delivery/stream/effect.ts";
-import { isRefused } from "./delivery/storage/reported-failure.ts";
+import { isReported } from "./active-rules/notification-report.ts";
 import { commentRows } from "./reports/comments/comment-rows.ts";
 import { sweepOrphans } from "./reports/commits/orphan.ts";
 import { unpark } from "./delivery/sending/unpark.ts";
@@ -32,6 +31,7 @@ import { decideTouched } from "./reconcile/decide-touched.ts";
 import {
   type NotificationChange,
   changeNotification,
+  noteDelivered,
   noteWorkspace,
   reportDueMs,
   reportNotifications,
@@ -78,6 +78,8 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   for (const input of inputs) effects.push(...take(state, input, now));
   if (inputs.some((it) => reportedInputs.has(it.kind))) state.isReportDue = true;
   if (inputs.some((it) => it.kind === "notification")) reportSoon(state, now);
+  // The process is stopping, and the next one cannot know the send times of streams that are deleted by then.
+  if (inputs.some((it) => it.kind === "flush")) reportSoon(state, now, 0);
   if (!state.isSynced) return effects;
   takeDueWakes(state, now);
   effects.push(...askForArrivals(state, now));
@@ -174,6 +176,7 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
 function takeSent(state: CoreState, input: Extract<CoreInput, { kind: "sent" }>, now: number): CoreEffect[] {
   touchAfter(state, input);
   const effects = takeDelivery(state.delivery, input, now);
+  noteDelivered(state, effects, now);
   afterSend(state.delivery, effects, now);
   noteAlerts(state, effects, now);
   return effects;
@@ -278,15 +281,6 @@ function isIdlePoll({ memories }: CoreState, before: GitRepoRecord | null, after
 function hasSameRules(before: GitRepoRecord | null, after: GitRepoRecord | null): boolean {
   if (before === null || after === null) return before === after;
   return before.suspended === after.suspended && isSelectedAlike(before, after);
-}
-
-/**
- * True for notes that change a Notification's status. A withdrawn message no longer waits or fails. A message that waits for a
- * refused write counts as failing. A `when` that cannot be evaluated shows nowhere else.
- */
-function isReported(note: Note): boolean {
-  if (note.kind === "saved" || note.kind === "saveFailed" || note.kind === "saveConflicted") return isRefused(note);
-  return note.kind === "superseded" || note.kind === "undecided";
 }
 
 /** Schedules a new verdict on the subject of a failed message, because the message may no longer be true at its retry. */

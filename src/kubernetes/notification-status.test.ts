@@ -8,7 +8,7 @@ const cluster = useSimulatedCluster();
 const { signal } = new AbortController();
 const identity = { namespace: "default", name: "deployments" };
 
-const good: NotificationReport = {
+let good: NotificationReport = {
   notification: { kind: "Notification", ...identity },
   uid: "uid",
   generation: 3,
@@ -19,7 +19,7 @@ const good: NotificationReport = {
   lastSentMs: Date.UTC(2026, 10, 23, 11, 59, 59, 999),
   lastError: "",
 };
-const bad: NotificationReport = {
+let bad: NotificationReport = {
   ...good,
   generation: 4,
   isRefused: true,
@@ -34,9 +34,19 @@ const condition = (type: string) =>
   (status()?.["conditions"] as { type: string; lastTransitionTime: string }[] | undefined)?.find((it) => it.type === type);
 const patches = () => cluster().api.requests.filter(({ verb }) => verb === "patch");
 
+const currentUid = () => cluster().objects.find(kinds.notification, identity)?.metadata.uid ?? "";
+const writerOf = (shard: string) => new NotificationStatusWriter({ client: cluster().client, clock: cluster().clock, shard });
+const saved = (generation: number, spec = "{}") => ({ uid: good.uid, generation, spec });
+
+/** Creates the Notification, and gives its uid to the reports. */
 function newWriter(): NotificationStatusWriter {
   write(cluster().objects, kinds.notification, { metadata: identity, spec: {} });
-  return new NotificationStatusWriter({ client: cluster().client, clock: cluster().clock, shard: "" });
+  const uid = currentUid();
+  [good, bad] = [
+    { ...good, uid },
+    { ...bad, uid },
+  ];
+  return writerOf("");
 }
 
 describe("a Notification's status", () => {
@@ -60,7 +70,8 @@ describe("a Notification's status", () => {
     expect(condition("Ready")).toMatchObject({
       status: "False",
       reason: "UnknownField",
-      message: 'spec.destinations[0].webhook.ulr: unknown field; did you mean "url"?\nspec: destinations is missing',
+      message:
+        'No generation is in effect. spec.destinations[0].webhook.ulr: unknown field; did you mean "url"?\nspec: destinations is missing',
     });
     const message = "Nothing is sent: see the condition Ready.";
     expect(condition("Delivering")).toMatchObject({ status: "False", reason: "Invalid", message });
@@ -146,7 +157,9 @@ describe("a Notification's status", () => {
     await writer.write(good, signal);
     cluster().objects.remove(kinds.notification, identity, { nowMs: startMs });
     write(cluster().objects, kinds.notification, { metadata: identity, spec: {} });
-    expect(await writer.write({ ...good, uid: "another" }, signal)).toBe("written");
+    expect(await writer.write({ ...bad, lastValid: saved(3) }, signal)).toBe("gone");
+    expect(status()).toBeUndefined();
+    expect(await writer.write({ ...good, uid: currentUid() }, signal)).toBe("written");
     expect(condition("Ready")).toMatchObject({ status: "True" });
   });
 
@@ -200,9 +213,59 @@ describe("a Notification's status", () => {
   });
 
   test("is written for ClusterNotifications too", async () => {
-    write(cluster().objects, kinds.clusterNotification, { metadata: { name: "all" }, spec: {} });
+    const { uid } = cluster().objects.create(
+      kinds.clusterNotification,
+      { metadata: { name: "all" } },
+      { nowMs: startMs },
+    ).metadata;
     const writer = new NotificationStatusWriter({ client: cluster().client, clock: cluster().clock, shard: "" });
     const notification = { kind: "ClusterNotification", namespace: "", name: "all" } as const;
-    expect(await writer.write({ ...good, notification }, signal)).toBe("written");
+    expect(await writer.write({ ...good, notification, uid }, signal)).toBe("written");
   });
+});
+
+describe("the last valid spec", () => {
+  test("is named by Ready after an invalid edit, while Delivering describes its messages", async () => {
+    const writer = newWriter();
+    const edited = { ...bad, isRefused: false, lastValid: saved(3) };
+    await writer.write({ ...edited, fallback: { problems: [] } }, signal);
+    expect(status()).toMatchObject({ observedGeneration: 4, lastValid: saved(3) });
+    const message = expect.stringMatching(/^Generation 3 stays in effect. spec.destinations/);
+    expect(condition("Ready")).toMatchObject({ status: "False", reason: "UnknownField", message });
+    expect(condition("Delivering")).toMatchObject({ status: "True" });
+    await writer.write({ ...edited, fallback: { problems: bad.problems } }, signal);
+    expect(condition("Delivering")).toMatchObject({ status: "False", reason: "Invalid" });
+  });
+
+  test("is not set back or removed by a shard that lags", async () => {
+    const [ahead, lagging] = [newWriter(), writerOf("b")];
+    await lagging.write({ ...good, lastValid: saved(1) }, signal);
+    await ahead.write({ ...good, lastValid: saved(3) }, signal);
+    await lagging.write({ ...good, lastValid: saved(2) }, signal);
+    await lagging.write(bad, signal);
+    expect(status()).toMatchObject({ lastValid: saved(3) });
+  });
+
+  test("replaces one that a restore has copied from another object", async () => {
+    const writer = newWriter();
+    const patch = { status: { lastValid: { ...saved(9), uid: "former" } } };
+    cluster().objects.patch(kinds.notification, { ...identity, patch }, { nowMs: startMs, subresource: "status" });
+    await writer.write({ ...good, lastValid: saved(1) }, signal);
+    expect(status()).toMatchObject({ lastValid: saved(1) });
+  });
+
+  test("is left empty if it is too large, so that the status can be written and no older spec returns", async () => {
+    const writer = newWriter();
+    await writer.write({ ...good, lastValid: saved(1) }, signal);
+    await writer.write({ ...good, lastValid: saved(2, "x".repeat(300_000)) }, signal);
+    expect(status()).toMatchObject({ lastValid: saved(2, "") });
+  });
+});
+
+test.each(["", "b"])("lastSentTime is not set back by an older time from the shard %j", async (shard) => {
+  const [first, second] = [newWriter(), writerOf(shard)];
+  await second.write({ ...good, lastSentMs: 1_000 }, signal);
+  await first.write(good, signal);
+  await second.write({ ...good, lastSentMs: 2_000 }, signal);
+  expect(status()).toMatchObject({ lastSentTime: "2026-11-23T11:59:59Z" });
 });

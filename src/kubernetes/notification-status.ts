@@ -6,18 +6,21 @@ import { limits } from "../core/limits.ts";
 import { formatProblem } from "../core/notification/schema/problem.ts";
 import { oneLine } from "../core/text/one-line.ts";
 import type { NotificationIdentity } from "../core/notification/rule.ts";
+import { type SavedSpec, describeFallback } from "../core/notification/resolving/spec-in-effect.ts";
 import type { Clock } from "../clock/clock.ts";
 import { withoutSecrets } from "../secrets/without-secrets.ts";
 import type { KubernetesClient } from "./client.ts";
 import { hasStatus } from "./kubernetes-error.ts";
-import { isoSecond } from "./kubernetes-object.ts";
+import { type KubernetesObject, isoSecond } from "./kubernetes-object.ts";
 import { resourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 import { joinShards, type ShardStatus, type ShardStatuses } from "./shard-status.ts";
 
-/** The second write merges changes that other shards made meanwhile. The next report merges later ones. */
-const statusWritesMax = 2;
-/** Notifications whose status is remembered, at some 1 KB each; one that was forgotten is read before it is written. */
+/** A write conflicts if the spec was edited or another shard wrote meanwhile. After this many, the caller retries later. */
+const statusWritesMax = 4;
+/** In bytes. A larger spec is not saved, because the object must fit into etcd with its spec, this copy and kubectl's copy. */
+const savedSpecMax = 256 * 1024;
+/** Notifications whose status is remembered, at a few KB each; one that was forgotten is read before it is written. */
 const statusesKnownMax = 1_000;
 
 export interface Condition {
@@ -37,6 +40,8 @@ export interface NotificationStatus {
   /** RFC 3339; absent if nothing was sent, since kubectl shows an empty time as `<unknown>`. */
   readonly lastSentTime?: string;
   readonly lastError: string;
+  /** The spec in effect. It stays in effect after an invalid edit. */
+  readonly lastValid?: SavedSpec;
   /** With several shards, the status of each, by shard name. The other fields combine all shards. */
   readonly shards?: ShardStatuses;
 }
@@ -51,14 +56,15 @@ const reasonFormat = /^[A-Za-z](?:[A-Za-z0-9_,:]*[A-Za-z0-9_])?$/;
  * status is not written, and a condition keeps its `lastTransitionTime` until its status changes. The caller must limit the rate
  * of calls.
  *
- * Each shard writes its own part and the combined status. The response shows what other shards have written meanwhile.
+ * Each shard writes its own part and the combined status. Each write is conditional on the resourceVersion, so a shard that lags
+ * cannot set `lastValid` or `lastSentTime` back.
  */
 export class NotificationStatusWriter {
   readonly #client: KubernetesClient;
   readonly #clock: Clock;
   readonly #shard: string;
-  /** The last status read or written and the Notification's uid, by path. So a process reads each Notification only once. */
-  readonly #last = new Map<string, { readonly uid: string; readonly status: Partial<NotificationStatus> }>();
+  /** The last status read or written, by path. So a process reads a Notification again only after a conflict. */
+  readonly #last = new Map<string, Stored>();
 
   constructor({ client, clock, shard }: { client: KubernetesClient; clock: Clock; shard: string }) {
     this.#client = client;
@@ -70,28 +76,26 @@ export class NotificationStatusWriter {
   async write(report: NotificationReport, signal: AbortSignal): Promise<StatusAnswer> {
     const address = addressOf(report.notification);
     const path = resourcePath(address.resource, address);
-    try {
-      const last = this.#last.get(path);
-      // A recreated Notification has a new uid and no status yet.
-      let before = last?.uid === report.uid ? last.status : statusOf(await this.#client.get(path, { signal }));
-      let answer: StatusAnswer = "unchanged";
-      for (let writes = 0; writes < statusWritesMax; writes += 1) {
-        const status = statusFrom(report, { before, now: this.#clock.now(), shard: this.#shard });
-        if (isSame(before, status)) break;
-        before = statusOf(
-          await this.#client.patch(`${path}/status`, { status: patchOf(status, { before, shard: this.#shard }) }, { signal }),
-        );
-        answer = "written";
+    const last = this.#last.get(path);
+    // The least recently used entry is evicted. Deleted Notifications go first, because they get no more writes.
+    this.#last.delete(path);
+    let remembered = last?.uid === report.uid ? last : null;
+    for (let writes = 1; ; writes += 1) {
+      try {
+        const before = remembered ?? storedOf(await this.#client.get(path, { signal }));
+        // A Notification that was created again must not get the spec of its predecessor.
+        if (before.uid !== report.uid) return "gone";
+        const status = statusFrom(report, { before: before.status, now: this.#clock.now(), shard: this.#shard });
+        const isUnchanged = isSame(before.status, status);
+        const patch = patchOf(status, before);
+        this.#last.set(path, isUnchanged ? before : storedOf(await this.#client.patch(`${path}/status`, patch, { signal })));
+        forgetOldest(this.#last, statusesKnownMax);
+        return isUnchanged ? "unchanged" : "written";
+      } catch (error) {
+        if (hasStatus(error, 404)) return "gone";
+        if (!hasStatus(error, 409) || writes === statusWritesMax) throw error;
+        remembered = null;
       }
-      // The least recently used entry is evicted. Deleted Notifications go first, because they get no more writes.
-      this.#last.delete(path);
-      this.#last.set(path, { uid: report.uid, status: before });
-      forgetOldest(this.#last, statusesKnownMax);
-      return answer;
-    } catch (error) {
-      this.#last.delete(path);
-      if (hasStatus(error, 404)) return "gone";
-      throw error;
     }
   }
 }
@@ -102,8 +106,14 @@ function addressOf({ kind, namespace, name }: NotificationIdentity) {
     : { resource: resources.clusterNotifications, name };
 }
 
-function statusOf({ status }: { readonly status?: unknown }): Partial<NotificationStatus> {
-  return objectOf(status);
+interface Stored {
+  readonly uid: string | undefined;
+  readonly resourceVersion: string | undefined;
+  readonly status: Partial<NotificationStatus>;
+}
+
+function storedOf({ metadata: { uid, resourceVersion }, status }: KubernetesObject): Stored {
+  return { uid, resourceVersion, status: objectOf(status) };
 }
 
 interface Writing {
@@ -117,6 +127,7 @@ function statusFrom(report: NotificationReport, { before, now, shard }: Writing 
   const others = othersOf({ before, shard });
   const isAlone = shard === "" && before.shards === undefined;
   const { streams, lastSentTime, lastError, ...failing } = joinShards(part, others);
+  const lastValid = newestSpecOf(report, before.lastValid);
   const own = [ready(report), delivering(report, failing)].map((state) => {
     const earlier = known.find(({ type }) => type === state.type);
     const since = earlier?.status === state.status ? earlier.lastTransitionTime : undefined;
@@ -129,8 +140,14 @@ function statusFrom(report: NotificationReport, { before, now, shard }: Writing 
     streams,
     ...(lastSentTime !== "" && { lastSentTime }),
     lastError,
+    ...(lastValid !== undefined && { lastValid }),
     ...(!isAlone && { shards: { ...others, [shard]: part } }),
   };
+}
+
+function newestSpecOf({ lastValid }: NotificationReport, stored: SavedSpec | undefined): SavedSpec | undefined {
+  if (lastValid === undefined || (stored?.uid === lastValid.uid && stored.generation >= lastValid.generation)) return stored;
+  return Buffer.byteLength(lastValid.spec) > savedSpecMax ? { ...lastValid, spec: "" } : lastValid;
 }
 
 function conditionsOf({ conditions }: Partial<NotificationStatus>): readonly Condition[] {
@@ -139,9 +156,10 @@ function conditionsOf({ conditions }: Partial<NotificationStatus>): readonly Con
 
 function partOf({ streams, lastSentMs, lastError, failing }: NotificationReport, { before, shard }: Writing): ShardStatus {
   const earlier = before.shards?.[shard]?.lastSentTime ?? (shard === "" ? before.lastSentTime : "") ?? "";
+  const sent = lastSentMs === 0 ? "" : isoSecond(lastSentMs);
   return {
     streams,
-    lastSentTime: lastSentMs === 0 ? earlier : isoSecond(lastSentMs),
+    lastSentTime: sent > earlier ? sent : earlier,
     lastError: textOf(lastError),
     reason: failing === null ? "" : validReason(failing.code),
     message: textOf(failing?.message ?? ""),
@@ -157,12 +175,9 @@ function othersOf({ before, shard }: Writing): ShardStatuses {
   return { "": { streams, lastSentTime, lastError, reason: state?.reason ?? "", message: state?.message ?? "" } };
 }
 
-/** Patches only this shard's part and new parts, because the others may have changed since. null removes a field. */
-function patchOf(status: NotificationStatus, { before, shard }: Writing): object {
-  const patch = { ...status, lastSentTime: status.lastSentTime ?? null };
-  if (status.shards === undefined) return patch;
-  const fresh = Object.entries(status.shards).filter(([name]) => name === shard || before.shards?.[name] === undefined);
-  return { ...patch, shards: Object.fromEntries(fresh) };
+/** null removes a field. */
+function patchOf(status: NotificationStatus, { resourceVersion }: Stored): object {
+  return { metadata: { resourceVersion }, status: { ...status, lastSentTime: status.lastSentTime ?? null } };
 }
 
 type ConditionState = Pick<Condition, "type" | "status" | "reason" | "message">;
@@ -181,21 +196,21 @@ function condition(
   };
 }
 
-function ready({ problems, warnings = [] }: NotificationReport): ConditionState {
+function ready({ problems, warnings = [], isRefused, fallback, lastValid }: NotificationReport): ConditionState {
   const found = [...problems, ...warnings];
-  const message = found.map((it) => oneLine(formatProblem(it))).join("\n");
+  const opening = isRefused || fallback !== undefined ? `${describeFallback(lastValid?.generation)} ` : "";
+  const message = opening + found.map((it) => oneLine(formatProblem(it))).join("\n");
   return { type: "Ready", status: problems.length === 0 ? "True" : "False", reason: found[0]?.code ?? "Valid", message };
 }
 
-function delivering(
-  { problems, isRefused }: NotificationReport,
-  { reason, message }: Pick<ShardStatus, "reason" | "message">,
-): ConditionState {
+/** Describes the spec in effect, so a rejected edit does not make it False. */
+function delivering(report: NotificationReport, { reason, message }: Pick<ShardStatus, "reason" | "message">): ConditionState {
+  const { problems } = report.fallback ?? report;
   if (problems.length > 0) {
     const rest = reason === "" ? "All other parts are delivered." : `Another part also fails: ${message}`;
     const lacksOnlySecrets = problems.every((it) => it.code === "SecretNotInherited");
     const lack = lacksOnlySecrets ? "Some parts lack the platform's secrets" : "Nothing is sent for the invalid parts";
-    const kept = isRefused ? "Nothing is sent: see the condition Ready." : `${lack}: see the condition Ready. ${rest}`;
+    const kept = report.isRefused ? "Nothing is sent: see the condition Ready." : `${lack}: see the condition Ready. ${rest}`;
     return { type: "Delivering", status: "False", reason: "Invalid", message: kept };
   }
   if (reason === "") return { type: "Delivering", status: "True", reason: "Delivering", message: "" };
@@ -213,8 +228,6 @@ function textOf(text: string): string {
 
 /** Compares only the fields that we write. Ignores their order, which the API server does not preserve. */
 function isSame(before: Partial<NotificationStatus>, status: NotificationStatus): boolean {
-  const { observedGeneration, conditions, streams, lastSentTime, lastError, shards } = before;
-  const optional = { ...(lastSentTime !== undefined && { lastSentTime }), ...(shards !== undefined && { shards }) };
-  const state = { observedGeneration, conditions, streams, lastError, ...optional };
-  return isDeepStrictEqual(state, status);
+  const fields = ["observedGeneration", "conditions", "streams", "lastSentTime", "lastError", "lastValid", "shards"] as const;
+  return fields.every((it) => isDeepStrictEqual(before[it], status[it]));
 }

@@ -164,6 +164,22 @@ describe("Notifications", () => {
       expect(notifications[1]).toMatchObject({ kind: "put", object: spec("other") });
     });
   });
+
+  test("are reported again when another shard saves a spec other than the current one", async () => {
+    const { objects } = cluster();
+    const { uid } = objects.create(notification, { metadata: identity, ...spec("first") }, { nowMs: startMs }).metadata;
+    objects.patch(notification, { ...identity, patch: spec("second") }, { nowMs: startMs });
+    await watching("", async ({ watch, notifications }) => {
+      await watch.synced;
+      for (const generation of [1, 2]) {
+        const patch = { status: { lastValid: { uid, generation, spec: "{}" } } };
+        objects.patch(notification, { ...identity, patch }, { nowMs: startMs, subresource: "status" });
+      }
+      objects.remove(notification, identity, { nowMs: startMs });
+      await until(() => notifications.at(-1)?.kind === "remove");
+      expect(notifications.slice(1, -1)).toMatchObject([{ object: { status: { lastValid: { generation: 1 } } } }]);
+    });
+  });
 });
 
 test("a Bundle's record has the versions of its files, and not the files", async () => {

@@ -5,6 +5,7 @@ import type { FleetChange, FleetObjectKind, FleetRecord, RecordChange } from "..
 import { project } from "../core/fleet/project.ts";
 import type { NotificationIdentity } from "../core/notification/rule.ts";
 import type { NotificationChange } from "../core/active-rules/notifications.ts";
+import { readSavedSpec } from "../core/notification/resolving/spec-in-effect.ts";
 import type { Clock } from "../clock/clock.ts";
 import type { KubernetesClient } from "./client.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
@@ -144,14 +145,15 @@ function reflectFleetKind(
 
 /**
  * Notifications are few and small, so they are passed on whole. The name is kept to identify a removed Notification. The
- * generation is kept to ignore updates that change only the status.
+ * generations are kept to ignore updates that change only the status, unless another shard has saved a valid spec that this
+ * process may have missed.
  */
 function reflectNotifications(
   kind: NotificationIdentity["kind"],
   resource: KubernetesResource,
   options: WatchFleetOptions,
 ): Reflector<KubernetesObject> {
-  const reported = new Map<string, { readonly notification: NotificationIdentity; readonly generation: number | undefined }>();
+  const reported = new Map<string, { notification: NotificationIdentity; generation: number | undefined; saved: number }>();
   return new Reflector<KubernetesObject>({
     ...shared(resource, options),
     project: (object) => ({ ...(object as KubernetesObject), kind }),
@@ -163,9 +165,11 @@ function reflectNotifications(
         return;
       }
       const { namespace = "", name, generation } = change.record.metadata;
-      if (generation !== undefined && before?.generation === generation) return;
+      const saved = readSavedSpec(change.record)?.generation ?? 0;
+      const isSameSpec = generation !== undefined && before?.generation === generation;
+      if (isSameSpec && (saved === before.saved || saved === generation)) return;
       options.onNotificationChange({ kind: "put", object: change.record });
-      reported.set(change.uid, { notification: { kind, namespace, name }, generation });
+      reported.set(change.uid, { notification: { kind, namespace, name }, generation, saved });
     },
   });
 }

@@ -63,6 +63,11 @@ export const metricDefinitions = {
     help: "Notifications whose next message would fail, by reason: SecretMissing or NotInstalled.",
     labels: ["reason"],
   },
+  signalman_notifications_invalid: {
+    type: "gauge",
+    help: "Notifications whose current spec is invalid, by what is in effect: lastValid, validParts or nothing.",
+    labels: ["in_effect"],
+  },
   signalman_messages_total: {
     type: "counter",
     help: "Attempts to deliver a message, by outcome: delivered, retried, unknown, parked or abandoned.",

@@ -58,6 +58,15 @@ groups:
         annotations:
           summary: A Notification lacks a Secret, or credentials for a git host, so its next message will not arrive.
           description: "`signalman doctor` names the Notification and the remedy. So does its condition `Delivering`."
+      # The delay lets somebody apply an override first, and its default afterwards.
+      - alert: SignalmanNotificationInvalid
+        expr: signalman_notifications_invalid > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A Notification is invalid. Its last valid spec stays in effect, if it has one.
+          description: "`signalman doctor` names the Notification, the problem and the generation in effect. So does its condition `Ready`."
       - alert: SignalmanMessagesLost
         expr: |
           increase(signalman_messages_total{outcome="abandoned"}[1h]) > 0

@@ -4,6 +4,7 @@ import { type RawObject, listOf, nameOf as rawNameOf, numberOf, objectOf } from 
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import type { NotificationIdentity } from "../../core/notification/rule.ts";
 import { formatProblem } from "../../core/notification/schema/problem.ts";
+import { describeFallback } from "../../core/notification/resolving/spec-in-effect.ts";
 import { findingUnmatched } from "../../core/active-rules/preflight/unmatched.ts";
 import { type KnownNotification, keyOf } from "../../core/state/notification-set.ts";
 import { withoutSecrets } from "../../secrets/without-secrets.ts";
@@ -44,9 +45,12 @@ export function notificationFindings({ survey, remedies, objects, mayRun, isComp
       known,
       unmatched: known.notification === null ? [] : unmatchedOf(known.notification),
     });
-    const said = (severity: Said["severity"], all: typeof problems) =>
-      all.slice(0, 1).map(({ code }): Said => ({ severity, code, message: all.map(formatProblem).join("\n"), verb: "edit" }));
-    return [...said("error", problems), ...said("warning", warnings)];
+    const said = (severity: Said["severity"], all: typeof problems, opening = "") =>
+      all
+        .slice(0, 1)
+        .map(({ code }): Said => ({ severity, code, message: opening + all.map(formatProblem).join("\n"), verb: "edit" }));
+    const fallback = known.problems.length > 0 ? `${describeFallback(known.lastValid?.generation)} ` : "";
+    return [...said("error", problems, fallback), ...said("warning", warnings)];
   };
   return [...state.notifications.known].flatMap(([key, known]): readonly Finding[] => {
     const { identity } = known;

@@ -3,8 +3,7 @@ import { project } from "../../core/fleet/project.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import { compileMatcher } from "../../core/notification/resolving/match.ts";
 import type { Notification, NotificationProblem } from "../../core/notification/schema/notification.ts";
-import { readSelection, readStages } from "../../core/notification/schema/read-stages.ts";
-import { parseNotification } from "../../core/notification/schema/parse-notification.ts";
+import { type Candidates, type InEffect, splitByValidity } from "../../core/notification/resolving/spec-in-effect.ts";
 import {
   knownPolicy,
   needsGrant,
@@ -30,6 +29,8 @@ export interface ExplainedRules {
   readonly rules: readonly ExplainedRule[];
   /** Problems that make a Notification invalid, or prevent it from sending for this GitRepo. */
   readonly problems: readonly NotificationProblem[];
+  /** The Notifications whose current spec is invalid. Their problems are among `problems`. */
+  readonly rejected: readonly { readonly notification: NotificationIdentity; readonly generationInEffect: number | null }[];
   /** Valid Notifications that are in scope but do not select the GitRepo. */
   readonly notSelecting: readonly NotificationIdentity[];
   readonly remarks: readonly string[];
@@ -61,20 +62,14 @@ export async function explainRules(client: KubernetesClient, asked: Asked, signa
 
 function resolved(
   gitRepo: GitRepoRecord,
-  { written, grants }: { written: readonly unknown[]; grants: readonly RepositoryGrant[] },
+  { written, grants }: { written: readonly (Candidates & InEffect)[]; grants: readonly RepositoryGrant[] },
 ): ExplainedRules {
-  const parsed = written.map(parseNotification);
-  const valid = parsed.flatMap((it) => (it.kind === "valid" ? [it.notification] : []));
-  const invalid = parsed.flatMap((it) => (it.kind === "invalid" ? [it] : []));
-  const identities = parsed.flatMap((it, index) =>
-    it.kind === "invalid"
-      ? { ...it.identity, stages: readStages(written[index], it.identity), selection: readSelection(written[index], it.identity) }
-      : [],
-  );
-  const resolution = resolveRules(valid, { policy: knownPolicy(grants) }, identities);
+  const { valid, invalid } = splitByValidity(written);
+  const rejected = written.filter((it) => it.problems.length > 0);
+  const resolution = resolveRules(valid, { policy: knownPolicy(grants) }, invalid);
   const { rules, problems } = resolution.rulesOf(gitRepo);
   // Other namespaces are not read here, so it is not known which of them are in use.
-  const atWorst = resolveRules(valid, { policy: knownPolicy(grants), isWorkspace: () => true }, identities).rulesOf(gitRepo);
+  const atWorst = resolveRules(valid, { policy: knownPolicy(grants), isWorkspace: () => true }, invalid).rulesOf(gitRepo);
   const doubts = atWorst.problems
     .filter(
       ({ problem }) => problem.code === "ContextNotAllowed" && !problems.some((it) => it.problem.message === problem.message),
@@ -89,15 +84,16 @@ function resolved(
     rules: rules.map((rule) => {
       const traced = traceRule(rule, valid);
       const muting = invalid
-        .filter(({ identity }) => rule.suspended && notificationsOf(rule).some((it) => isSameValue(it, identity)))
-        .map((it) => ({ notification: it.identity, path: [] }));
+        .map(({ kind, namespace, name }) => ({ notification: { kind, namespace, name }, path: [] }))
+        .filter(({ notification }) => rule.suspended && notificationsOf(rule).some((it) => isSameValue(it, notification)));
       return { rule, traced: { ...traced, suspendedBy: [...traced.suspendedBy, ...muting] } };
     }),
     problems: [
-      ...invalid.flatMap((it) => it.problems.map((problem) => ({ notification: it.identity, problem }))),
+      ...rejected.flatMap((it) => it.problems.map((problem) => ({ notification: it.identity, problem }))),
       ...resolution.problems,
       ...problems.filter((it) => !it.isWarning),
     ],
+    rejected: rejected.map((it) => ({ notification: it.identity, generationInEffect: it.lastValid?.generation ?? null })),
     stageSources: resolution.stageSourcesOf(gitRepo),
     notSelecting: valid.filter((it) => !isSelecting(it)).map((it) => it.identity),
     remarks: [...(lacksGrant ? [grantRemark] : []), ...doubts, ...ungranted.map((it) => it.problem.message)],

@@ -1,6 +1,7 @@
 import { sourceKindOf } from "../../core/fleet/helm-op.ts";
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import { formatPath, formatProblem } from "../../core/notification/schema/problem.ts";
+import { describeFallback } from "../../core/notification/resolving/spec-in-effect.ts";
 import { type ExplainedRule, notInheritedLines, originLines, originsJson, ruleTitle } from "./rule-origins.ts";
 import { cut } from "../../core/text/cut.ts";
 import { oneLine } from "../../core/text/one-line.ts";
@@ -13,7 +14,7 @@ const valueMax = 60;
  * The rules as text: each rule with its explicit fields in three columns and its defaults. Then the problems, and the
  * Notifications that do not select the GitRepo.
  */
-export function rulesText({ gitRepo, rules, problems, notSelecting, remarks }: ExplainedRules): string {
+export function rulesText({ gitRepo, rules, problems, rejected, notSelecting, remarks }: ExplainedRules): string {
   const { namespace, name, suspended } = gitRepo;
   const except = rules.some((it) => it.rule.isFinal) ? ", except for final destinations" : "";
   const muted = suspended ? `\n  muted${except}: its annotation signalman.dev/suspend is "true"` : "";
@@ -29,6 +30,10 @@ export function rulesText({ gitRepo, rules, problems, notSelecting, remarks }: E
       problems.map(({ notification, problem }) => {
         return `${nameOf(notification)}: ${oneLine(formatProblem(problem))} [${problem.code}]`;
       }),
+    ),
+    ...section(
+      "Invalid",
+      rejected.map((it) => `${nameOf(it.notification)}: ${describeFallback(it.generationInEffect ?? undefined)}`),
     ),
     ...section(`Not about this ${isHelmOp ? "HelmOp (spec.helmOps)" : "GitRepo (spec.gitRepos)"}`, notSelecting.map(nameOf)),
     ...section("Not known", remarks),
@@ -56,7 +61,7 @@ function section(title: string, lines: readonly string[]): readonly string[] {
 }
 
 /** The rules as one JSON object. Paths are strings that follow the YAML structure. */
-export function rulesJson({ gitRepo, rules, problems, notSelecting, remarks }: ExplainedRules): string {
+export function rulesJson({ gitRepo, rules, problems, rejected, notSelecting, remarks }: ExplainedRules): string {
   const { namespace, name, suspended } = gitRepo;
   const json = {
     gitRepo: { namespace, name, suspended },
@@ -64,6 +69,7 @@ export function rulesJson({ gitRepo, rules, problems, notSelecting, remarks }: E
     problems: problems.map(({ notification, problem: { code, path, message } }) => {
       return { notification, code, path: formatPath(path), message };
     }),
+    rejected,
     notSelecting,
     remarks,
   };

@@ -1,6 +1,5 @@
 import { withTargetsFrom } from "../../core/notification/resolving/targets-from.ts";
 import type { Notification } from "../../core/notification/schema/notification.ts";
-import { parseNotification } from "../../core/notification/schema/parse-notification.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { writtenNotifications } from "../written-notifications.ts";
 import { KubernetesError } from "../../kubernetes/kubernetes-error.ts";
@@ -14,7 +13,7 @@ export function withLiveTargets(
   return notifications.map((it) => (lacksTargets(it) ? withTargetsFrom(it, applied).notification : it));
 }
 
-/** The valid Notifications that apply in the namespace. Empty if the reader may not list them, or Signalman is not installed. */
+/** The specs in effect in the namespace. Empty if the reader may not list them, or Signalman is not installed. */
 export async function appliedNotifications(
   client: KubernetesClient,
   namespace: string,
@@ -24,5 +23,5 @@ export async function appliedNotifications(
     if (error instanceof KubernetesError && (error.status === 403 || error.status === 404)) return [];
     throw error;
   });
-  return written.map(parseNotification).flatMap((it) => (it.kind === "valid" ? it.notification : []));
+  return written.flatMap((it) => it.notification ?? []);
 }

@@ -48,7 +48,7 @@ test("a warning is one event of its Notification, however often it is said at on
 });
 
 describe("a status that cannot be written", () => {
-  const invalid: NotificationReport = {
+  let invalid: NotificationReport = {
     notification,
     uid: "7d3f",
     generation: 1,
@@ -65,6 +65,7 @@ describe("a status that cannot be written", () => {
   };
   const failWrites = (times: number) => {
     write(cluster().objects, kinds.notification, { metadata: { namespace: "default", name: "deployments" }, spec: {} });
+    invalid = { ...invalid, uid: cluster().objects.find(kinds.notification, notification)?.metadata.uid ?? "" };
     const fault = { kind: "status", code: 503, reason: "ServiceUnavailable", message: "not now" } as const;
     cluster().api.faults.add({ fault, when: ({ verb }) => verb === "patch", times });
   };

@@ -35,6 +35,7 @@ interface Writing {
 export class Reporter {
   readonly #options: ReporterOptions;
   readonly #writing = new Map<string, Writing>();
+  readonly #writes = new Set<Promise<void>>();
 
   constructor(options: ReporterOptions) {
     this.#options = options;
@@ -45,11 +46,17 @@ export class Reporter {
     const key = JSON.stringify(report.notification);
     const writing = this.#writing.get(key);
     if (writing === undefined) {
-      void this.#write(key, report);
+      const write = this.#write(key, report).finally(() => this.#writes.delete(write));
+      this.#writes.add(write);
       return;
     }
     writing.next = report;
     writing.endPause();
+  }
+
+  /** Resolves when the reports so far are written. */
+  async idle(): Promise<void> {
+    await Promise.all(this.#writes);
   }
 
   /** Returns at once. */

@@ -61,6 +61,7 @@ test("a finished term removes its gauges, because its watches stopped on purpose
     expect(body).toContain('signalman_watch_last_heard_timestamp_seconds{resource="bundles"}');
     expect(body).toContain('signalman_streams{state="total"} 0');
     expect(body).toContain('signalman_streams_held_back{cause="history"} 0');
+    expect(body).toContain('signalman_notifications_invalid{in_effect="lastValid"} 0');
     held.abort();
     const { body: after } = await metrics.scrape();
     expect(after).not.toMatch(/^signalman_(watch_last_heard_timestamp_seconds|watch_objects|streams)\{/m);

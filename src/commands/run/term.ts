@@ -47,7 +47,11 @@ import { gitHubHost } from "../../hosts/github/github-host.ts";
 import { connectHosts } from "../../hosts/connect-hosts.ts";
 import { type SiteSettings, ownSite } from "../../core/destination/hosts/github-site.ts";
 import { countForeseen } from "../../core/active-rules/preflight/preflight.ts";
+import { countInvalid } from "../../core/active-rules/notification-report.ts";
 import { secretsOfRun } from "./secrets-of-run.ts";
+
+/** The longest wait for the last status writes at a shutdown. They must not delay the next holder of the Lease. */
+const lastStatusMs = 2_000;
 
 export interface TermOptions {
   readonly clock: Clock;
@@ -83,6 +87,7 @@ export class Term {
   readonly #state: CoreState;
   readonly #workloads: Workloads | undefined;
   #watch: FleetWatch | null = null;
+  #reporter!: Reporter;
   #ownIo!: Omit<DestinationIo, "rows" | "now">;
 
   constructor(options: TermOptions, held: AbortSignal) {
@@ -119,9 +124,17 @@ export class Term {
   async drain(): Promise<void> {
     const { clock } = this.#options;
     await this.#watch?.stop();
-    this.engine.drain();
-    await Promise.race([this.engine.idle(), pause({ clock, ms: shutdownMs, signal: this.#held })]);
+    await Promise.race([this.#flush(), pause({ clock, ms: shutdownMs, signal: this.#held })]);
     this.#end();
+  }
+
+  async #flush(): Promise<void> {
+    this.engine.drain();
+    await this.engine.idle();
+    // This reports the messages that were still in flight.
+    this.engine.drain();
+    await this.engine.idle();
+    await Promise.race([this.#reporter.idle(), pause({ clock: this.#options.clock, ms: lastStatusMs, signal: this.#held })]);
   }
 
   /** Handles a click on "Re-run" of a check. Rejects if the checks were not written. */
@@ -176,6 +189,8 @@ export class Term {
       for (const [state, count] of Object.entries(this.engine.streams())) set("signalman_streams", { state }, count);
       for (const [cause, count] of this.engine.stuck()) set("signalman_streams_held_back", { cause }, count);
       for (const [reason, count] of countForeseen(this.#state)) set("signalman_notifications_unable", { reason }, count);
+      for (const [inEffect, count] of countInvalid(this.#state))
+        set("signalman_notifications_invalid", { in_effect: inEffect }, count);
       setAppMetrics(set, failingAppsIn(this.#state), instance.shard);
       setClusterMetrics(set, this.#state.clusterWatch.gauge);
     }, this.#held);
@@ -209,6 +224,7 @@ export class Term {
       metrics,
       signal: this.#held,
     });
+    this.#reporter = reporter;
     const note = createNotes({
       log,
       metrics,

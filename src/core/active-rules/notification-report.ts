@@ -1,4 +1,5 @@
-import { refusedWriteOf, reportedFailureOf } from "../delivery/storage/reported-failure.ts";
+import { isRefused, refusedWriteOf, reportedFailureOf } from "../delivery/storage/reported-failure.ts";
+import type { Note } from "../delivery/stream/effect.ts";
 import { type StreamState, isPending } from "../delivery/stream/stream.ts";
 import { isOfGroup } from "../group/repository-group.ts";
 import { limits } from "../limits.ts";
@@ -32,20 +33,33 @@ export function reportOf(state: CoreState, { known, shown, counted, foreseen, un
     shownBy(it).some((notification) => isOurs({ notification })),
   );
   const [first] = failing;
+  const { lastValid } = known;
+  const hasFallback = lastValid !== null && known.problems.length > 0;
   return {
     notification: known.identity,
     uid: known.uid,
     generation: known.generation,
     problems: problems.slice(0, limits.problemsMax),
     ...(warnings.length > 0 && { warnings: warnings.slice(0, limits.problemsMax) }),
-    isRefused: known.notification === null,
+    isRefused: lastValid === null,
+    ...(lastValid !== null && { lastValid }),
+    ...(hasFallback && { fallback: { problems: problems.slice(known.problems.length).slice(0, limits.problemsMax) } }),
     failing:
       failingOf(state, { failing, news, foreseen }) ??
       badReferences(state.references.problemsOf((it) => isOurs({ notification: authorOf(it) }))),
     streams: { total: counted.length, pending: counted.filter(owesReport).length, failing: counted.filter(isFailing).length },
-    lastSentMs: Math.max(0, ...counted.map((it) => it.lastSentMs)),
+    lastSentMs: Math.max(known.lastSentMs, ...counted.map((it) => it.lastSentMs)),
     lastError: first === undefined ? "" : reportedFailureOf(state.delivery, first),
   };
+}
+
+/**
+ * True for notes that change a Notification's status. A withdrawn message no longer waits or fails. A message that waits for a
+ * refused write counts as failing. A `when` that cannot be evaluated shows nowhere else.
+ */
+export function isReported(note: Note): boolean {
+  if (note.kind === "saved" || note.kind === "saveFailed" || note.kind === "saveConflicted") return isRefused(note);
+  return note.kind === "superseded" || note.kind === "undecided";
 }
 
 /** What is wrong with a Notification itself. A warning blocks nothing. */
@@ -64,6 +78,20 @@ export function problemsOf(
     ...unmatched,
   ];
   return { problems: [...known.problems, ...found.filter((it) => !it.isWarning).map((it) => it.problem)], warnings };
+}
+
+/** The number of invalid Notifications, by what is in effect instead. The keys are labels of a metric, so they must not change. */
+export function countInvalid({ notifications, isSynced }: CoreState): ReadonlyMap<string, number> {
+  const known = isSynced ? [...notifications.known.values()] : [];
+  const rejected = known.filter((it) => it.problems.length > 0);
+  // An override may do without the platform's secrets on purpose.
+  const problems = notifications.resolution.problems.filter((it) => it.problem.code !== "SecretNotInherited");
+  const incomplete = new Set(problems.map((it) => keyOf(it.notification)));
+  return new Map([
+    ["lastValid", rejected.filter((it) => it.lastValid !== null).length],
+    ["validParts", known.filter((it) => it.problems.length === 0 && incomplete.has(keyOf(it.identity))).length],
+    ["nothing", rejected.filter((it) => it.lastValid === null).length],
+  ]);
 }
 
 interface Failing extends Pick<Reported, "foreseen"> {

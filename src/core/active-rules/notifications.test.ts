@@ -3,14 +3,13 @@ import { cluster, notification as writtenNotification, shaOf } from "../../../be
 import { CorePlayer } from "../../../test/support/samples/core-player.ts";
 import { modifiedRollout, put } from "../../../test/support/samples/rollout-inputs.ts";
 import { ShopStory } from "../../../test/support/samples/shop-story.ts";
-import { gitRepo } from "../../../test/modules/notifications/make-notification.ts";
 import { sampleRule } from "../../../test/support/samples/rollout.ts";
 import { newCoreState } from "../state/core-state.ts";
 import { openStream } from "../delivery/stream/state.ts";
 import { becomeParked } from "../delivery/stream/front.ts";
 import { sampleMessage } from "../message/sample-message.ts";
 import { anyRepository } from "../notification/resolving/repository-policy.ts";
-import { type NotificationChange, reportNotifications, warnOfAbandoned } from "./notifications.ts";
+import { reportNotifications, warnOfAbandoned } from "./notifications.ts";
 import { type CoreInput, step } from "../step.ts";
 
 const rule = sampleRule("webhook", { order: "every" });
@@ -99,7 +98,8 @@ test("a refused destination is a problem, and the other destination is still sen
   expect(player.report).toMatchObject({ isRefused: false, problems: [{ code: "ContextConflict" }] });
   player.rest({ kind: "notification", change: { kind: "put", object: { ...object, spec: {} } } });
   player.rest();
-  expect(player.report).toMatchObject({ isRefused: true, problems: [{ code: "MissingField" }] });
+  expect(player.report?.problems.map((it) => it.code)).toEqual(["MissingField", "ContextConflict"]);
+  expect(player.report?.fallback).toMatchObject({ problems: [{ code: "ContextConflict" }] });
 });
 
 test("a message whose Delivery cannot be saved counts as failing after a few tries, until the save succeeds", () => {
@@ -142,38 +142,6 @@ test.each([
   const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec: { destinations: [{ name: destination }] } };
   step(state, [{ kind: "notification", change: { kind: "put", object } }], 1_000);
   expect(stream.front.phase).toBe(phase);
-});
-
-test("an invalid override suspends the ClusterNotification in its namespace until the override is valid or gone", () => {
-  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
-  const made = (kind: "Notification" | "ClusterNotification", spec: object, name = "platform") => {
-    const metadata = { name, ...(kind === "Notification" && { namespace: "team-a" }) };
-    return { kind: "put", object: { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec } } as const;
-  };
-  const reported = (change: NotificationChange) => {
-    step(state, [{ kind: "notification", change }], 1_000);
-    return ["team-a", "team-b"].map((namespace) => {
-      const { rules } = state.notifications.resolution.rulesOf(gitRepo({ namespace }));
-      expect(state.notifications.resolution.clusterRulesOf(namespace).map((it) => it.suspended)).toEqual(
-        rules.map((it) => it.suspended),
-      );
-      return rules.map((it) => `${it.notification.name} ${it.suspended ? "muted" : "sent"}`).join(", ");
-    });
-  };
-  const destinations = [{ name: "chat", webhook: { url: "https://platform.example.com" } }];
-  reported(made("ClusterNotification", { destinations }, "other"));
-  expect(reported(made("ClusterNotification", { destinations }))).toEqual([
-    "other sent, platform sent",
-    "other sent, platform sent",
-  ]);
-  const override = { suspend: true, destinations: [{ name: "chat", webhook: { url: "https://team-a.example.com" } }] };
-  const muted = ["other sent, platform muted", "other sent, platform sent"];
-  expect(reported(made("Notification", override))).toEqual(muted);
-  expect(reported(made("Notification", { ...override, timing: { settle: "soon" } }))).toEqual(muted);
-  expect(reported(made("Notification", { ...override, suspend: false }))[0]).toBe("other sent, platform sent");
-  expect(reported(made("Notification", { suspended: true }))).toEqual(muted);
-  const notification = { kind: "Notification", namespace: "team-a", name: "platform" } as const;
-  expect(reported({ kind: "remove", notification })[0]).toBe("other sent, platform sent");
 });
 
 test.each([

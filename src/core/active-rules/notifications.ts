@@ -9,10 +9,10 @@ import type { GitRepoRecord } from "../fleet/record.ts";
 import { findStuck } from "./stuck-reports.ts";
 import { limits } from "../limits.ts";
 import { shortSha } from "../message/sentences/names.ts";
-import { parseNotification } from "../notification/schema/parse-notification.ts";
-import { readSelection, readStages } from "../notification/schema/read-stages.ts";
+import { chooseSpecs, readCandidates, splitByValidity } from "../notification/resolving/spec-in-effect.ts";
 import type { Notification, NotificationProblem } from "../notification/schema/notification.ts";
 import { resolveRules } from "../notification/resolving/resolve.ts";
+import { familyNameOf } from "../notification/resolving/chains.ts";
 import { attemptByAnnotation } from "../notification/resolving/final-destinations.ts";
 import { isPlatformNamespace } from "../notification/resolving/repository-policy.ts";
 import { authorOf, isMutedFor, notificationsOf, type NotificationIdentity, type Rule } from "../notification/rule.ts";
@@ -37,13 +37,16 @@ export type NotificationChange =
  */
 export function changeNotification(state: CoreState, change: NotificationChange, now: number): void {
   const { known } = state.notifications;
+  if (state.isSynced) forgetReplacedSpecs(known);
   const identity = change.kind === "put" ? put(known, change.object) : change.notification;
   if (identity === null) return;
   if (change.kind === "remove") known.delete(keyOf(identity));
+  for (const it of chooseSpecs([...known.values()])) known.set(keyOf(it.identity), it);
   const valid = resolveAgain(state);
-  followAccounts(state, { valid, changed: known.get(keyOf(identity))?.notification ?? null }, now);
+  const changed = known.get(keyOf(identity))?.notification ?? null;
+  followAccounts(state, { valid, changed }, now);
   state.delivery.undecided.clear();
-  const family = { ...identity, name: known.get(keyOf(identity))?.selection.overrides ?? identity.name };
+  const family = { ...identity, name: changed === null ? identity.name : familyNameOf(changed) };
   unpark(state.delivery, (stream) => isReportedBy(stream, family) || isMadeOf(stream, identity), now);
 }
 
@@ -58,11 +61,7 @@ export function noteWorkspace(state: CoreState, namespace: string): void {
 /** Resolves all rules again, and schedules every GitRepo for a new verdict. Returns the valid Notifications. */
 function resolveAgain(state: CoreState): readonly Notification[] {
   const { notifications, repositoryPolicy: policy, isOwnHost, ownSite, boardUrl, installation } = state;
-  const all = [...notifications.known.values()];
-  const valid = all.flatMap((it) => it.notification ?? []);
-  const invalid = all
-    .filter((it) => it.notification === null)
-    .map(({ identity, stages, selection }) => ({ ...identity, stages, selection }));
+  const { valid, invalid } = splitByValidity([...notifications.known.values()]);
   const isWorkspace = (namespace: string) => notifications.workspaces.has(namespace);
   notifications.resolution = resolveRules(valid, { policy, isOwnHost, ownSite, boardUrl, installation, isWorkspace }, invalid);
   notifications.contextOwners.clear();
@@ -133,6 +132,18 @@ export function reportNotifications(state: CoreState, now: number): CoreEffect[]
   return effects;
 }
 
+/** Records the time of each delivered message for the statuses that count its stream. */
+export function noteDelivered(state: CoreState, effects: readonly CoreEffect[], now: number): void {
+  for (const effect of effects) {
+    if (effect.kind !== "note" || effect.note.kind !== "delivered") continue;
+    const stream = state.delivery.streams.get(effect.note.stream);
+    for (const identity of stream === undefined ? [] : countedBy(state, stream)) {
+      const known = state.notifications.known.get(keyOf(identity));
+      if (known !== undefined) known.lastSentMs = now;
+    }
+  }
+}
+
 /** Makes a Warning event about the Notification for messages that were given up, because no later status shows them. */
 export function warnOfAbandoned(state: CoreState, effects: readonly CoreEffect[]): CoreEffect[] {
   return effects.flatMap((effect) => {
@@ -183,26 +194,21 @@ export function reportDueMs(state: CoreState): number {
   return state.isReportDue ? state.reportAtMs : Math.max(state.reportAtMs, state.waits.dueMs);
 }
 
+/** Adds the object, for which `chooseSpecs` has yet to choose. A Notification that was created again inherits nothing. */
 function put(known: Map<string, KnownNotification>, object: unknown): NotificationIdentity | null {
-  const parsed = parseNotification(object);
-  const isValid = parsed.kind === "valid";
-  const identity = isValid ? parsed.notification.identity : parsed.identity;
-  if (identity.name === "") return null;
-  const key = keyOf(identity);
-  known.set(key, {
-    identity,
-    uid: uidOf(object),
-    generation: isValid ? parsed.notification.generation : parsed.generation,
-    notification: isValid ? parsed.notification : null,
-    stages: readStages(object, identity) ?? known.get(key)?.stages,
-    selection: readSelection(object, identity),
-    problems: isValid ? [] : parsed.problems,
-    reported: known.get(key)?.reported ?? "",
-  });
-  return identity;
+  const read = readCandidates(object, (identity) => known.get(keyOf(identity))?.lastValid ?? null);
+  if (read.identity.name === "") return null;
+  const key = keyOf(read.identity);
+  const before = known.get(key);
+  const { reported = "", lastSentMs = 0 } = before?.uid === read.uid ? before : {};
+  known.set(key, { ...read, notification: null, lastValid: null, problems: [], reported, lastSentMs });
+  return read.identity;
 }
 
-function uidOf(object: unknown): string {
-  const { metadata } = (object ?? {}) as { metadata?: { uid?: unknown } };
-  return typeof metadata?.uid === "string" ? metadata.uid : "";
+/**
+ * An edit that has taken effect is final, as it would be after a restart: a later change of another Notification does not bring
+ * the previous spec back. This must wait until all Notifications are read, because the choice depends on the others.
+ */
+function forgetReplacedSpecs(known: Map<string, KnownNotification>): void {
+  for (const [key, it] of known) if (it.problems.length === 0) known.set(key, { ...it, previous: it.current });
 }

@@ -1,6 +1,7 @@
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 import type { Inquiry } from "../git/inquiry.ts";
 import type { NotificationIdentity, Problem } from "../notification/rule.ts";
+import type { SavedSpec } from "../notification/resolving/spec-in-effect.ts";
 import type { HandoverEffect } from "../shards/take-over.ts";
 import type { WorkloadRead } from "../workloads/workload-reads.ts";
 import type { SecretNeed } from "./secret-needs.ts";
@@ -14,8 +15,15 @@ export interface NotificationReport {
   readonly problems: readonly Problem[];
   /** Likely mistakes that block nothing. Absent if there are none. */
   readonly warnings?: readonly Problem[];
-  /** True if the whole Notification is invalid and sends nothing. Otherwise each problem blocks only the part that it names. */
+  /** True if the Notification was never valid, and sends nothing. */
   readonly isRefused: boolean;
+  /** The spec in effect, to be saved in the status. Absent if there is none. */
+  readonly lastValid?: SavedSpec;
+  /**
+   * Set if the current spec is rejected, and `lastValid` stays in effect. It has the problems of `lastValid`, each of which blocks
+   * only the part that it names.
+   */
+  readonly fallback?: { readonly problems: readonly Problem[] };
   /** The worst reason why messages are not sent, parked ones first, or null. Becomes a condition and a Warning event. */
   readonly failing: { readonly code: string; readonly message: string } | null;
   readonly streams: { readonly total: number; readonly pending: number; readonly failing: number };

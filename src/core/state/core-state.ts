@@ -208,7 +208,7 @@ export function recheckRules({ toCheckForOrphans, notifications }: CoreState, gi
 const reportSoonMs = 500;
 
 /** Brings the next report on Notifications forward, after a Notification or one of its Secrets has changed. */
-export function reportSoon(state: CoreState, now: number): void {
+export function reportSoon(state: CoreState, now: number, afterMs = reportSoonMs): void {
   state.isReportDue = true;
-  state.reportAtMs = Math.min(state.reportAtMs, now + reportSoonMs);
+  state.reportAtMs = Math.min(state.reportAtMs, now + afterMs);
 }

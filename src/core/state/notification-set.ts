@@ -1,22 +1,13 @@
-import type { Notification, NotificationProblem, Selection } from "../notification/schema/notification.ts";
+import type { NotificationProblem } from "../notification/schema/notification.ts";
 import type { ContextOwners } from "../notification/resolving/context-owner.ts";
 import { type Resolution, resolveRules } from "../notification/resolving/resolve.ts";
-import type { NotificationIdentity, Problem } from "../notification/rule.ts";
+import type { NotificationIdentity } from "../notification/rule.ts";
+import type { Candidates, InEffect } from "../notification/resolving/spec-in-effect.ts";
 import type { NotificationWarning } from "./core-effect.ts";
 
-export interface KnownNotification {
-  readonly identity: NotificationIdentity;
-  readonly uid: string;
-  readonly generation: number;
-  /** null if the Notification is invalid: its last valid form does not keep running silently. */
-  readonly notification: Notification | null;
-  /**
-   * The Notification's targets (`readStages`), which apply even while it is invalid. If the targets themselves are invalid, the
-   * last valid ones are kept.
-   */
-  readonly stages: Notification | undefined;
-  readonly selection: Selection;
-  readonly problems: readonly Problem[];
+export interface KnownNotification extends Candidates, InEffect {
+  /** When this process last delivered one of its messages; 0 if never. A stream may be deleted before the next report. */
+  lastSentMs: number;
   /** The last report, as JSON; "" before the first. */
   reported: string;
 }

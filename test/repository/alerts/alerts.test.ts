@@ -11,6 +11,7 @@ const standby = {
   streams: "_x60",
   failing: "_x60",
   unable: "_x60",
+  invalid: "_x60",
   heard: "_x60",
   failedWrites: "_x60",
   abandoned: "0x60",
@@ -38,6 +39,7 @@ function replica(pod: string, says: Says, shard = ""): readonly Series[] {
     series("signalman_streams", { state: "total" }, says.streams),
     series("signalman_streams", { state: "failing" }, says.failing),
     series("signalman_notifications_unable", { reason: "SecretMissing" }, says.unable),
+    series("signalman_notifications_invalid", { in_effect: "lastValid" }, says.invalid),
     series("signalman_watch_last_heard_timestamp_seconds", { resource: "bundles" }, says.heard),
     series("signalman_delivery_writes_total", { outcome: "failed" }, says.failedWrites),
     series("signalman_messages_total", message, says.abandoned),
@@ -113,6 +115,7 @@ const troubles: readonly (readonly [string, readonly Series[], string])[] = [
   ["a watch was refused from the start", replica("a", { ...holder, heard: "0x60" }), '{alertname="SignalmanWatchDead"}'],
   ["a receiver is down", replica("a", { ...holder, failing: "0x20 1x40" }), '{alertname="SignalmanStreamsFailing"}'],
   ["a pager lacks its Secret", replica("a", { ...holder, unable: "0x20 1x40" }), '{alertname="SignalmanCannotSend"}'],
+  ["a pager has a typo", replica("a", { ...holder, invalid: "0x20 1x40" }), '{alertname="SignalmanNotificationInvalid"}'],
   ["the first message is given up", replica("a", { ...holder, abandoned: "0x20 1x40" }), '{alertname="SignalmanMessagesLost"}'],
   [
     "a queue is full for the first time",

@@ -29,6 +29,7 @@ async function troubledLines(): Promise<readonly string[]> {
   const streams: ReturnType<Engine["streams"]> = { total: 1, pending: 1, failing: 1 };
   for (const [state, count] of Object.entries(streams)) metrics.set("signalman_streams", { state }, count);
   for (const reason of foreseenCodes) metrics.set("signalman_notifications_unable", { reason }, 1);
+  metrics.set("signalman_notifications_invalid", { in_effect: "lastValid" }, 1);
   metrics.set("signalman_lease_held", { shard: "two" }, 1);
   metrics.set("signalman_watch_last_heard_timestamp_seconds", { resource: "jobs" }, 1);
   for (const reason of ["credentials", "forbidden"] satisfies ReadFailure[])

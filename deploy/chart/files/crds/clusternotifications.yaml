@@ -3544,6 +3544,25 @@ spec:
                   description: The error of one failing stream; "" if no stream fails.
                   type: string
                   maxLength: 32768
+                lastValid:
+                  description: The last valid spec. It stays in effect while the current spec is invalid.
+                  type: object
+                  required:
+                    - uid
+                    - generation
+                    - spec
+                  properties:
+                    uid:
+                      description: The uid of the object that the spec belongs to.
+                      type: string
+                    generation:
+                      description: The generation of that spec.
+                      type: integer
+                      minimum: -9007199254740991
+                      maximum: 9007199254740991
+                    spec:
+                      description: The spec as JSON; "" if it is larger than 256 KiB.
+                      type: string
                 shards:
                   description: If GitRepos are sharded, the status of each shard by name ("" for the default shard). The other fields cover all
                     shards.

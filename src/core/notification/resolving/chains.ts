@@ -92,10 +92,8 @@ export function levelsAbove(own: Notification, all: readonly Notification[]): re
 }
 
 /** An invalid Notification as a level without destinations. */
-export function levelOfInvalid({ stages, selection, ...identity }: InvalidNotification): Notification {
-  // The stages may be those of an earlier version, which may have selected other GitRepos.
-  const selected = selection && { overrides: undefined, gitRepos: undefined, helmOps: undefined, ...selection };
-  return { identity, generation: 0, creationMs: 0, spec: { ...stages?.spec, ...selected } };
+export function levelOfInvalid({ stages, selection, kind, namespace, name }: InvalidNotification): Notification {
+  return stages ?? { identity: { kind, namespace, name }, generation: 0, creationMs: 0, spec: selection ?? {} };
 }
 
 export function specsOf(levels: readonly Notification[]): readonly WrittenSpec[] {

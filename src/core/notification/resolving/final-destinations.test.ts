@@ -39,10 +39,10 @@ test("the other destinations can be overridden, without a problem", () => {
   expect([rules.find((it) => it.destination === "chat")?.order, problems]).toEqual(["every", []]);
 });
 
-test("an invalid override mutes all but the final destination", () => {
+test("an override that was never valid mutes nothing", () => {
   const resolution = resolveRules([platform], {}, [{ kind: "Notification", namespace, name: "deployments" }]);
   const active = resolution.rulesOf(gitRepo({ namespace })).rules.filter((it) => !it.suspended);
-  expect(active.map((it) => it.destination)).toEqual(["gate", "gate"]);
+  expect(active.map((it) => it.destination)).toEqual(["gate", "gate", "chat", "chat"]);
 });
 
 test("a target's destination can be final, and a Notification's cannot", () => {

@@ -2,10 +2,10 @@ import { isSameValue } from "../../fleet/same-record.ts";
 import type { NotificationIdentity } from "../rule.ts";
 import type { InvalidNotification, Notification } from "../schema/notification.ts";
 import { type Chain, familyNameOf, hasOwnName, isClusterWide, isVisibleIn, levelOfInvalid } from "./chains.ts";
-import { compileMatcher, type GitRepoMatcher, type SelectedGitRepo } from "./match.ts";
+import { compileMatcher, coversNamespace, type GitRepoMatcher, type SelectedGitRepo } from "./match.ts";
 import { type Completed, withTargetsFrom } from "./targets-from.ts";
 
-/** All Notifications as levels: `targetsFrom` is applied, and an invalid one keeps its place, but has no destinations. */
+/** All Notifications as levels: `targetsFrom` is applied, and a default that was never valid keeps its place, without destinations. */
 export class Levels {
   readonly valid: readonly Completed[];
   readonly clusterWide: readonly Notification[];
@@ -15,7 +15,8 @@ export class Levels {
   /** The invalid Notifications whose targets are not known. */
   readonly #unreadable: readonly NotificationIdentity[];
 
-  constructor(notifications: readonly Notification[], invalid: readonly InvalidNotification[]) {
+  constructor(notifications: readonly Notification[], neverValid: readonly InvalidNotification[]) {
+    const invalid = neverValid.filter((it) => !isOverride(levelOfInvalid(it), notifications));
     const sources = [...notifications, ...invalid.flatMap((it) => it.stages ?? [])];
     this.valid = notifications.map((it) => withTargetsFrom(it, sources));
     this.#invalid = new Set(invalid.map((it) => withTargetsFrom(levelOfInvalid(it), sources).notification));
@@ -42,9 +43,8 @@ export class Levels {
   }
 
   /**
-   * True if the chain's messages wait until a Notification is fixed. An invalid override might have muted them or changed their
-   * address. An override of an invalid default would send only a part of its request. But a Notification with the name of an
-   * invalid ClusterNotification may be complete in itself.
+   * True if the chain's messages wait until a Notification is fixed. An override of an invalid default would send only a part of
+   * its request. But a Notification with the name of an invalid ClusterNotification may be complete in itself.
    */
   isHeldBack(chain: Chain): boolean {
     return chain.some((it) => this.#invalid.has(it) && (!isClusterWide(it) || chain.some(hasOwnName)));
@@ -74,6 +74,13 @@ interface StreamPlace {
   readonly notification: NotificationIdentity;
   readonly gitRepoNamespace: string;
   readonly target: string;
+}
+
+function isOverride(level: Notification, valid: readonly Notification[]): boolean {
+  const { name, namespace } = level.identity;
+  return (
+    hasOwnName(level) || valid.some((it) => isClusterWide(it) && it.identity.name === name && coversNamespace(it, namespace))
+  );
 }
 
 /** Leaves out the overrides whose default does not exist. After a typo in `overrides`, both would send. */

@@ -1,11 +1,11 @@
 import { unreportedHelmOps } from "./helm-ops.ts";
 import { type RepositoryPolicy, trustOf } from "./repository-policy.ts";
-import type { Completed } from "./targets-from.ts";
+import { type Completed, withTargetsFrom } from "./targets-from.ts";
 import { doubtsOf } from "./doubts.ts";
 import { withheldSecrets } from "./withheld-secrets.ts";
 import type { NotificationIdentity, Problem } from "../rule.ts";
 import { incompletenessOf } from "../schema/incomplete.ts";
-import type { Notification, NotificationProblem } from "../schema/notification.ts";
+import type { InvalidNotification, Notification, NotificationProblem } from "../schema/notification.ts";
 import { targetOf, wholeDestination } from "./target-set.ts";
 import type { WrittenDestination } from "../schema/written-destination.ts";
 import type { WrittenSpec } from "../schema/written-target.ts";
@@ -26,6 +26,20 @@ export function problemsAmong(
     return [...problemsOf(own, above), ...withheldSecrets(own, { above, trust: trustOf(own.identity.namespace, policy) })];
   });
   return [...completed.flatMap((it) => it.problems), ...ofEach];
+}
+
+/** The problems that `problemsAmong` would find in one spec beside the `others`, except for those that depend on a grant. */
+export function specProblemsOf(
+  own: Notification,
+  { others, invalid }: { others: readonly Notification[]; invalid: readonly InvalidNotification[] },
+): readonly Problem[] {
+  const valid = [...others, own];
+  const sources = [...valid, ...invalid.flatMap((it) => it.stages ?? [])];
+  const { asWritten, problems } = withTargetsFrom(own, sources);
+  const unknown = unknownDefault(own, { valid, invalid });
+  if (unknown.length > 0) return unknown;
+  const above = levelsAbove(own, valid).map((it) => withTargetsFrom(it, sources).notification);
+  return [...problems, ...problemsOf(asWritten, above)].map((it) => it.problem);
 }
 
 export function warningsOf(

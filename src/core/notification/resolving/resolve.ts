@@ -56,7 +56,7 @@ interface HostAccess extends Omit<Reservations, "finalRulesOf"> {
  * Makes the rules of all Notifications (docs/reference/configuration.md#overrides). For one GitRepo:
  *
  * 1. The Notifications that select it (`Levels`) are sorted into families: a default with its overrides (chains.ts).
- * 2. The levels of each family are merged (`gitRepoRulesOf`, `rulesOfChain`). An invalid level suspends the result.
+ * 2. The levels of each family are merged (`gitRepoRulesOf`, `rulesOfChain`). An invalid default suspends the result.
  * 3. A host's destination makes no rule if the GitRepo's namespace may not report to its repository (`settlePolicy`). It makes
  *    none for a HelmOp either, because a chart has no commit (`canReport`).
  * 4. A context that belongs to another namespace, or to a final gate, makes no rule (`settleReserved`).

@@ -10,7 +10,7 @@ export interface Notification {
   readonly spec: NotificationSpec | ClusterNotificationSpec;
 }
 
-/** A Notification that sends nothing until it is fixed. */
+/** A Notification that was never valid. It sends nothing until it is fixed. */
 export interface InvalidNotification extends NotificationIdentity {
   /** The Notification without its destinations, if its targets can still be read (`readStages`). */
   readonly stages?: Notification | undefined;

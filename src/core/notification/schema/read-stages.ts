@@ -4,8 +4,8 @@ import { clusterNotificationSpecSchema, notificationSpecSchema } from "./schema.
 import { targetsSchema } from "./target-schema.ts";
 import type { NotificationIdentity } from "../rule.ts";
 
-// A typo in one destination makes its whole Notification invalid. Other Notifications and the gauge of failing apps still need
-// its stages, so the fields that describe the stages are parsed separately.
+// A Notification that was never valid has no spec in effect. Other Notifications and the gauge of failing apps still need its
+// stages, so the fields that describe the stages are parsed separately.
 
 /** A setting that is invalid counts as absent. */
 function lenient<Schema extends z.ZodOptional>(schema: Schema) {
@@ -40,7 +40,7 @@ export function readStages(raw: unknown, identity: NotificationIdentity): Notifi
   return parsed.success ? { identity, generation: 0, creationMs: 0, spec: parsed.data.spec as Notification["spec"] } : undefined;
 }
 
-/** What the raw object overrides and selects, so that an invalid override holds back the messages of no other GitRepo. */
+/** What the raw object overrides and selects. A field that is invalid counts as absent. */
 export function readSelection(raw: unknown, { kind }: NotificationIdentity): Selection {
   return (schemas[kind].selection.safeParse(raw).data?.spec ?? {}) as Selection;
 }

@@ -1,0 +1,155 @@
+import { nameOf, numberOf, objectOf, parseJson } from "../../fleet/raw-value.ts";
+import { hasOwnName, isClusterWide, levelsAbove } from "./chains.ts";
+import { selectsAll } from "./match.ts";
+import { specProblemsOf } from "./resolve-problems.ts";
+import type { NotificationIdentity, Problem } from "../rule.ts";
+import type { InvalidNotification, Notification } from "../schema/notification.ts";
+import { parseNotification } from "../schema/parse-notification.ts";
+import { placedDestinations } from "../schema/placed-destinations.ts";
+import { readSelection, readStages } from "../schema/read-stages.ts";
+import { suspendingOverride, withSuspensions } from "./suspensions.ts";
+
+// This file alone decides which spec of a Notification is in effect: the current one, or the last valid one after an invalid edit.
+
+/** `status.lastValid`. Only Signalman may write a status, so an editor of Notifications cannot forge it. */
+export interface SavedSpec {
+  /** A restore from a backup copies the status to a new object, whose generations start again. */
+  readonly uid: string;
+  readonly generation: number;
+  /** JSON, because a merge patch of an object would keep the fields that an edit has removed. */
+  readonly spec: string;
+}
+
+interface Version {
+  readonly notification: Notification;
+  readonly saved: SavedSpec;
+}
+
+/** A Notification of the cluster, with the specs that may be in effect. */
+export interface Candidates {
+  readonly identity: NotificationIdentity;
+  readonly uid: string;
+  readonly generation: number;
+  readonly rawSpec: unknown;
+  /** null if the current spec does not parse. `unparsed` then says why, and what can still be read. */
+  readonly current: Version | null;
+  readonly unparsed: (InvalidNotification & { readonly problems: readonly Problem[] }) | null;
+  /** The spec that was last in effect: `current` itself if there was no edit since, and null if there was none. */
+  readonly previous: Version | null;
+}
+
+export interface InEffect {
+  /** What the rules are made of; null if there is nothing. */
+  readonly notification: Notification | null;
+  /** The spec in effect; null if the Notification was never valid. */
+  readonly lastValid: SavedSpec | null;
+  /** Why the current spec is not in effect; empty if it is. */
+  readonly problems: readonly Problem[];
+}
+
+export function readSavedSpec(object: unknown): SavedSpec | null {
+  const { metadata, status } = objectOf(object);
+  const { uid, generation, spec } = objectOf(objectOf(status)["lastValid"]);
+  const isOwn = typeof uid === "string" && uid === objectOf(metadata)["uid"];
+  return isOwn && typeof spec === "string" ? { uid, generation: numberOf(generation), spec } : null;
+}
+
+/** `rememberedOf` returns the spec that this process has in effect. The status may lag behind it, or be ahead of it. */
+export function readCandidates(
+  object: unknown,
+  rememberedOf: (identity: NotificationIdentity) => SavedSpec | null = () => null,
+): Candidates {
+  const parsed = parseNotification(object);
+  const { identity, generation } = parsed.kind === "valid" ? parsed.notification : parsed;
+  const { metadata, spec: rawSpec } = objectOf(object);
+  const uid = nameOf(objectOf(metadata)["uid"]);
+  const [newest] = [rememberedOf(identity), readSavedSpec(object)]
+    .flatMap((it) => (it?.uid === uid ? it : []))
+    .sort((one, other) => other.generation - one.generation);
+  const saved = { uid, generation, spec: JSON.stringify(rawSpec) };
+  const common = { identity, uid, generation, rawSpec };
+  const parsePrevious = () => (newest === undefined ? null : parseSaved(object, newest));
+  if (parsed.kind === "valid") {
+    const current = { notification: parsed.notification, saved };
+    return { ...common, current, unparsed: null, previous: newest?.spec === saved.spec ? current : parsePrevious() };
+  }
+  const readable = { stages: readStages(object, identity), selection: readSelection(object, identity) };
+  return {
+    ...common,
+    current: null,
+    unparsed: { ...identity, ...readable, problems: parsed.problems },
+    previous: parsePrevious(),
+  };
+}
+
+/** A saved spec gets no special trust: it is parsed and resolved like a new one, under the current settings. */
+function parseSaved(object: unknown, saved: SavedSpec): Version | null {
+  const parsed = parseNotification({ ...objectOf(object), spec: parseJson(saved.spec) });
+  return parsed.kind === "valid" ? { notification: { ...parsed.notification, generation: saved.generation }, saved } : null;
+}
+
+/** Chooses the spec in effect for each Notification. */
+export function chooseSpecs<Read extends Candidates>(all: readonly Read[]): readonly (Read & InEffect)[] {
+  const chosen = new Map(all.map((it) => [it, it.current ?? it.previous]));
+  const rejections = new Map<Read, readonly Problem[]>();
+  const invalid = all.flatMap((it) => (it.previous === null && it.unparsed) || []);
+  const othersOf = (own: Read) => all.flatMap((it) => (it !== own && chosen.get(it)?.notification) || []);
+  const edits = all.flatMap((own) =>
+    own.current && own.current !== own.previous ? { own, edit: own.current.notification } : [],
+  );
+  for (const { own, edit } of edits.sort((one, other) => depthOf(one.edit) - depthOf(other.edit))) {
+    const problems = findRejection(edit, own.previous?.notification, { others: othersOf(own), invalid });
+    if (problems.length === 0) continue;
+    chosen.set(own, own.previous);
+    rejections.set(own, problems);
+  }
+  return all.map((own) => {
+    const version = chosen.get(own) ?? null;
+    const problems = own.unparsed?.problems ?? rejections.get(own) ?? [];
+    const choice = { ...own, lastValid: version?.saved ?? null, problems };
+    if (problems.length === 0) return { ...choice, notification: version?.notification ?? null };
+    const aboveOf = (it: Notification) => levelsAbove(it, othersOf(own));
+    if (version === null) return { ...choice, notification: suspendingOverride(own, aboveOf) };
+    return { ...choice, notification: withSuspensions(version.notification, own.rawSpec, aboveOf(version.notification)) };
+  });
+}
+
+/**
+ * Why a spec that parses is rejected; empty if it is not. Some problems, such as a webhook without a URL, show only when the levels
+ * are merged. They reject an edit that adds to them, and a new override that would break a destination of its default. Problems
+ * that depend on a GitRepo or a grant reject nothing, because all shards and commands must make the same choice.
+ */
+function findRejection(
+  edit: Notification,
+  previous: Notification | undefined,
+  around: Parameters<typeof specProblemsOf>[1],
+): readonly Problem[] {
+  const problems = specProblemsOf(edit, around);
+  if (problems.length === 0) return [];
+  if (previous !== undefined) return problems.length > specProblemsOf(previous, around).length ? problems : [];
+  const inherited = levelsAbove(edit, around.others).flatMap((it) => placedDestinations(it.spec));
+  const breaksInherited = placedDestinations(edit.spec)
+    .filter(({ written }) => inherited.some((it) => it.written.name === written.name))
+    .some(({ path }) => problems.some((it) => path.every((step, index) => it.path[index] === step)));
+  return breaksInherited ? problems : [];
+}
+
+/** An override is checked against the levels above it, so those are chosen first. */
+function depthOf(notification: Notification): number {
+  if (isClusterWide(notification)) return 0;
+  if (!hasOwnName(notification)) return 1;
+  return selectsAll(notification) ? 2 : 3;
+}
+
+/** The arguments of `resolveRules`. */
+export function splitByValidity(all: readonly (Candidates & InEffect)[]) {
+  return {
+    valid: all.flatMap((it) => it.notification ?? []),
+    invalid: all.flatMap((it) => (it.notification === null && it.unparsed) || []),
+  };
+}
+
+/** The sentence for a Notification whose current spec is rejected. `generation` is that of the spec in effect, if there is one. */
+export function describeFallback(generation: number | undefined): string {
+  return generation === undefined ? "No generation is in effect." : `Generation ${generation} stays in effect.`;
+}
