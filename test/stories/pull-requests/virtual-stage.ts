@@ -28,6 +28,11 @@ import type { NotificationReport } from "../../../src/core/state/core-effect.ts"
 /** Longer than a poll, the grace period of an error and the settle time together. */
 const restMs = 300_000;
 
+interface StoredNotification {
+  readonly metadata: { readonly uid: string; readonly creationTimestamp: string };
+  status?: object;
+}
+
 /**
  * Signalman's engine with its default timings, and its real clients for git hosts, which speak HTTP to the host on loopback. The
  * clock stands still while a request or git runs.
@@ -65,7 +70,7 @@ export class VirtualStage {
   readonly #watch: SimulatedWatch;
   readonly #store = new MemoryDeliveryStore();
   /** The last version of each, as the API server has it. */
-  readonly #notifications = new Map<string, { readonly metadata: { uid: string; creationTimestamp: string } }>();
+  readonly #notifications = new Map<string, StoredNotification>();
   /** A Notification that is created again has another uid. */
   readonly #deleted: string[] = [];
   #generation = 0;
@@ -143,16 +148,22 @@ export class VirtualStage {
   /** Like `notify`, but no time passes. */
   applyNotification(name: string, spec: object, inNamespace = namespace): void {
     const generation = (this.#generation += 1);
-    const former = this.#notifications.get(`${inNamespace}/${name}`)?.metadata;
+    const former = this.#notifications.get(`${inNamespace}/${name}`);
     const metadata = {
       name,
       ...(inNamespace !== "" && { namespace: inNamespace }),
-      uid: former?.uid ?? `${name}${"+".repeat(this.#deleted.filter((it) => it === name).length)}`,
+      uid: former?.metadata.uid ?? `${name}${"+".repeat(this.#deleted.filter((it) => it === name).length)}`,
       generation,
-      creationTimestamp: former?.creationTimestamp ?? new Date(this.#clock.now()).toISOString(),
+      creationTimestamp: former?.metadata.creationTimestamp ?? new Date(this.#clock.now()).toISOString(),
     };
     const kind = inNamespace === "" ? "ClusterNotification" : "Notification";
-    const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec };
+    const object = {
+      apiVersion: "signalman.dev/v1alpha1",
+      kind,
+      metadata,
+      spec,
+      ...(former?.status && { status: former.status }),
+    };
     this.#notifications.set(`${inNamespace}/${name}`, object);
     this.#engine.feed({ kind: "notification", change: { kind: "put", object } });
   }
@@ -225,6 +236,14 @@ export class VirtualStage {
     engine.feed({ kind: "watched", span: { fromMs: clock.now(), untilMs: Infinity } });
   }
 
+  /** A process that starts reads the last valid spec from the status. */
+  #saveReport(report: NotificationReport): void {
+    const { notification, uid, lastValid } = report;
+    this.reports.set(notification.name, report);
+    const stored = this.#notifications.get(`${notification.namespace}/${notification.name}`);
+    if (stored?.metadata.uid === uid && lastValid !== undefined) stored.status = { lastValid };
+  }
+
   #actor({ token, apiUrl }: TeamHost): Actor {
     const clock = this.#clock;
     const counted: typeof fetch = (input, init) => {
@@ -261,7 +280,7 @@ export class VirtualStage {
       slots,
       instance: { name: "", cluster: "judged", shard: "" },
       note: (effect) => {
-        if (effect.kind === "report") this.reports.set(effect.report.notification.name, effect.report);
+        if (effect.kind === "report") this.#saveReport(effect.report);
         if (effect.kind === "note" && effect.note.kind === "defect") this.#defects.push(effect.note.reason);
       },
       signal: this.#abort.signal,
