@@ -2,8 +2,8 @@
 import { formatTime, type History, listStates, minuteMs, type Outage, type State } from "./history.ts";
 
 const limitsMs = {
-  /** No page can be due sooner. The last check-in can be 15 minutes older than the silence. */
-  earliest: { app: 2 * minuteMs, cluster: 25 * minuteMs },
+  /** No page can come sooner. A cluster can be named with another one when its last check-in is 30 minutes old. */
+  earliest: { app: 2 * minuteMs, cluster: 15 * minuteMs },
   /** The grace period or three check-ins, and the wait for other apps or clusters. */
   latest: { app: 13 * minuteMs, cluster: 50 * minuteMs },
   /** A restart or an edit may restart an app's grace period. After a restart, agents get time to check in. */

@@ -26,6 +26,7 @@ export async function playStory(story: Story, { sabotage }: Options = {}) {
   return {
     story: describeStory(story),
     findings: checkPaging(world.history),
+    events: world.pager.events,
     /** The steps and the pager's requests, with their times. */
     trace: [...world.log, ...requests].sort((one, other) => one.ms - other.ms).map((it) => `${formatTime(it.ms)} ${it.text}`),
   };
