@@ -1,0 +1,72 @@
+import { expect, test } from "vitest";
+import type { Env, Spec, Webhook } from "./configuration.ts";
+import { playStory } from "./play-edits.ts";
+import type { SpecChange, Step, Story } from "./story.ts";
+
+const platform: Webhook = { preset: "pagerduty", address: "us", service: "platform" };
+const shop: Webhook = { preset: "pagerduty", address: "eu", service: "shop" };
+const mistyped: Webhook = { ...platform, address: "mistyped" };
+const slack: Webhook = { ...platform, preset: "slack" };
+const four = ["cart", "mail", "pay", "shop"];
+
+const fleet: Pick<Story, "seed" | "envs" | "gitRepos"> = {
+  seed: 1,
+  envs: { c1: "prod", c2: "prod" },
+  gitRepos: four.map((name) => ({ name, apps: [name], clusters: ["c1", "c2"], team: "a" })),
+};
+
+const fail = (apps = ["pay"], minutes = 15): Step => ({ kind: "fail", apps, clusters: ["c1"], minutes });
+const recover = (apps = ["pay"], minutes = 5): Step => ({ kind: "recover", apps, minutes });
+const disconnect = (minutes = 55): Step => ({ kind: "disconnect", clusters: ["c1"], minutes });
+const edit = (change: SpecChange, minutes = 15): Step => ({ kind: "edit", name: "pager", change, minutes });
+const override = (spec: Spec, minutes = 15): Step => ({ kind: "create", name: "pager-one", spec, minutes });
+const label = (env: Env, minutes = 25): Step => ({ kind: "labelCluster", cluster: "c1", env, minutes });
+const restart: Step = { kind: "restart", minutes: 2 };
+
+interface Case {
+  readonly spec?: Spec;
+  readonly steps: readonly Step[];
+  /** The receivers that must get a trigger; by default the platform's. */
+  readonly paged?: readonly string[];
+}
+
+const cases: Readonly<Record<string, Case>> = {
+  "an outage pages after a typo and a restart": { steps: [edit({ typo: "when" }), restart, fail()] },
+  "an alert resolves after a typo": { steps: [fail(), edit({ typo: "preset" })] },
+  "a new override with a typo leaves the default in effect": {
+    steps: [override({ apps: ["pay"], webhook: shop, typo: "when" }), fail()],
+  },
+  "an app's alert resolves at the default's former receiver": { steps: [fail(), edit({ webhook: shop }), restart] },
+  "a cluster's alert resolves at the default's former receiver": { steps: [disconnect(), edit({ webhook: shop }), restart] },
+  "an alert resolves after the default has become a chat": { steps: [disconnect(), edit({ webhook: slack })] },
+  "an alert resolves although the new URL is wrong": { steps: [disconnect(), edit({ webhook: mistyped })] },
+  "an alert resolves after its target has got another receiver": {
+    spec: { targets: [{ env: "prod" }] },
+    steps: [fail(), edit({ targets: [{ env: "prod", webhook: shop }] })],
+  },
+  "an alert resolves after its GitRepo has lost the selected label": {
+    spec: { team: "a" },
+    steps: [fail(), { kind: "labelGitRepo", gitRepo: "pay", team: "b", minutes: 15 }],
+  },
+  "a new target does not page again": { steps: [fail(), edit({ targets: [{ env: "prod" }] })] },
+  "a silent cluster pages the receiver of an override": {
+    steps: [override({ apps: ["pay"], webhook: shop }), disconnect()],
+    paged: ["eu/shop", "us/platform"],
+  },
+  "a shared alert stays open when an app that has moved to a chat recovers": {
+    steps: [fail(four), override({ apps: ["mail"], webhook: slack }), recover(["mail"])],
+  },
+  "a page follows a corrected key within minutes": {
+    steps: [
+      { kind: "breakSecret", service: "platform", minutes: 1 },
+      fail(["pay"], 50),
+      { kind: "rotateSecret", service: "platform", minutes: 8 },
+    ],
+  },
+};
+
+test.each(Object.entries(cases))("%s", async (_, { spec, steps, paged = ["us/platform"] }) => {
+  const { findings, trace, events } = await playStory({ ...fleet, spec: { webhook: platform, ...spec }, steps });
+  expect(findings, trace.join("\n")).toEqual([]);
+  expect(events.flatMap((it) => (it.action === "trigger" ? it.receiver : []))).toEqual(expect.arrayContaining([...paged]));
+});
