@@ -1,5 +1,6 @@
 import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import type { WebhookMethod } from "../core/destination/kinds/webhook-config.ts";
+import { shortHash } from "../core/fleet/short-hash.ts";
 import { limits } from "../core/limits.ts";
 import { streamName } from "../core/message/stream-name.ts";
 import { type WebhookBody, withField } from "../core/message/webhook/webhook-body.ts";
@@ -55,12 +56,19 @@ export async function exchange({ attempt, io, signal }: WebhookTry, render: () =
     return { outcome: unsent(error), response: null, secrets };
   }
   const { receiver } = request;
+  const { pager, secretsHash: expectedHash } = attempt.rule;
+  const secretsHash = pager === undefined || secrets.size === 0 ? undefined : shortHash(JSON.stringify([...secrets].sort()));
+  if (expectedHash !== undefined && expectedHash !== secretsHash) {
+    const remark = `its Secret has changed since, so the former address ${receiver} got no resolve. Resolve that alert by hand`;
+    return { outcome: { kind: "delivered", remark }, response: null, secrets };
+  }
   try {
     const response = await io.http(request, signal);
     const quoted = attempt.message.isTrial === true ? refusalIn(response, secrets) : "";
     const outcome = webhookOutcome(response, { receiver, now: io.now(), quoted });
     if (outcome.kind !== "delivered") return { outcome, response, secrets };
-    return { outcome: answerOutcome(attempt.config, response, { receiver, secrets, now: io.now() }), response, secrets };
+    const judged = answerOutcome(attempt.config, response, { receiver, secrets, now: io.now() });
+    return { outcome: judged.kind === "delivered" && secretsHash ? { ...judged, secretsHash } : judged, response, secrets };
   } catch (error) {
     return { outcome: unanswered(error, receiver), response: null, secrets };
   }

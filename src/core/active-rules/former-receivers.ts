@@ -18,7 +18,7 @@ import { isFailure } from "../message/webhook/webhook-thread.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { CoreEffect } from "../state/core-effect.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { describeReceiver, formerRule } from "../state/former-rule.ts";
+import { describeReceiver, formerRule, withSecretsHash } from "../state/former-rule.ts";
 import { secretsOf } from "../state/secret-needs.ts";
 
 // An edit, or a label of a GitRepo or a cluster, can give a stream another receiver while an alert is open. The former receiver
@@ -35,7 +35,11 @@ export function noteAlerts(state: CoreState, effects: readonly CoreEffect[], now
       // An alert with several keys has as many ends in a row.
       if (note.kind === "delivered" && !isEnd(stream.queue[0])) forgetAlerted(stream);
     } else if (isFailure(note.message)) {
-      remember(state.delivery, { stream, rule: note.rule }, now);
+      remember(
+        state.delivery,
+        { stream, rule: note.rule, secretsHash: note.kind === "delivered" ? note.secretsHash : undefined },
+        now,
+      );
       // The stream has lost its rule while the failure was in flight.
       if (stream.orphanedFor === "unreported") state.checksAllForOrphans = true;
     }
@@ -78,12 +82,14 @@ export function renewFormerRule(state: CoreState, cleanup: StreamState): void {
   if (receiver !== undefined) finishByRule(cleanup, formerRule(state, cleanup, receiver) ?? null);
 }
 
-type Sending = Pick<Part, "stream" | "rule">;
+interface Sending extends Pick<Part, "stream" | "rule"> {
+  readonly secretsHash?: string | undefined;
+}
 
-function remember(delivery: DeliveryState, { stream, rule }: Sending, now: number): void {
+function remember(delivery: DeliveryState, { stream, rule, secretsHash }: Sending, now: number): void {
   // A failed status stays true of its commit, so it waits for no end.
   if (!isWebhook(rule.config) || rule.config.perCommit === true) return;
-  noteAlerted(stream, describeReceiver(stream, rule));
+  noteAlerted(stream, describeReceiver(stream, rule, secretsHash));
   markUnsaved(delivery, stream, { isUrgent: false, now });
 }
 
@@ -96,21 +102,22 @@ function copyEnds(state: CoreState, part: Part, now: number): void {
     const isEdited = levelsKey(receiver) === presentLevels;
     const former = isEdited && receiver.isMessageOnly === true ? rule : formerRule(state, stream, receiver);
     if (former === undefined || isSameReceiver(former.config, rule.config)) kept.push(receiver);
-    else if (!served.some((it) => isSameReceiver(it.config, former.config)) && !(isEdited && mayLeak(former, rule))) {
+    else if (!served.some((it) => isSameReceiver(it.config, former.config))) {
       served.push(former);
-      sendCopies(state.delivery, { ...part, rule: former, receiver }, now);
+      // No hash is "", so values that are not known count as changed.
+      const secretsHash = isEdited && hasMovedSecret(former, rule) ? (receiver.secretsHash ?? "") : undefined;
+      sendCopies(state.delivery, { ...part, rule: { ...former, secretsHash }, receiver }, now);
     }
   }
   forgetAlerted(stream, kept);
 }
 
-/** True if the destination has moved to another server and kept a Secret, which may hold the new server's token by now. */
-function mayLeak({ config: former }: Rule, { config: present }: Rule): boolean {
-  if (!isWebhook(former) || !isWebhook(present)) return false;
-  const serverOf = ({ url, urlSecret }: typeof former) => urlSecret ?? URL.parse(url)?.origin;
+/** True if the destination has got another URL and kept a Secret, which may hold the new receiver's token by now. */
+function hasMovedSecret({ config: former }: Rule, { config: present }: Rule): boolean {
+  if (!isWebhook(former) || !isWebhook(present) || isSameValue(former.urlSecret ?? former.url, present.urlSecret ?? present.url))
+    return false;
   const credentialsOf = (webhook: typeof former) => secretsOf({ key: "", webhook: { ...webhook, urlSecret: null } });
-  const isShared = credentialsOf(former).some((one) => credentialsOf(present).some((other) => isSameValue(one, other)));
-  return isShared && !isSameValue(serverOf(former), serverOf(present));
+  return credentialsOf(former).some((one) => credentialsOf(present).some((other) => isSameValue(one, other)));
 }
 
 interface Copying extends Part {
@@ -149,7 +156,7 @@ function openCleanup(state: DeliveryState, { stream, rule, receiver }: Copying, 
   // Both streams are in one Delivery, so the write that forgets the receiver also stores its copy.
   if (known === undefined) addStream(state, cleanup, delivery);
   followRule(cleanup, rule);
-  noteAlerted(cleanup, receiver);
+  noteAlerted(cleanup, withSecretsHash(receiver, rule.secretsHash));
   adoptThread(cleanup, { thread: receiver.thread ?? null });
   // A vacant stream sends its queue, and is then forgotten.
   beginOrphanhood(cleanup, "vacant", now);

@@ -82,7 +82,8 @@ function gitErrorOf(state: CoreState, { identity, rule, repo }: StreamState): st
 /** What the stream's next report waits for; null if the stream has nothing to report, or is meant to be silent. */
 function waitOf(state: CoreState, stream: StreamState, now: number): Wait | null {
   const { rule, awaitsGitSinceMs, awaitsDetailsSinceMs, staleCommit, orphanedFor } = stream;
-  if (rule === null || rule.suspended || isMuted(stream) || orphanedFor === "moved" || isCleanup(stream.identity)) return null;
+  if (rule === null || rule.suspended || rule.isFormer === true) return null;
+  if (isMuted(stream) || orphanedFor === "moved" || isCleanup(stream.identity)) return null;
   const [message] = stream.queue;
   if (message !== undefined) return waitToSend(state, { stream, rule }, message.createdMs);
   const patienceMs = isOnHost(rule.config) ? Infinity : rule.timing.maxHoldMs;

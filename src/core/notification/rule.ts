@@ -118,6 +118,8 @@ export interface Rule {
   readonly pager?: { readonly events?: readonly string[] | undefined; readonly webhook?: object | undefined };
   /** Set if the rule is no longer in effect, and only resolves what it has opened (core/state/former-rule.ts). */
   readonly isFormer?: true;
+  /** Set for a former address whose Secret another address uses now. It gets a request only with the values that it has had. */
+  readonly secretsHash?: string | undefined;
   /** The account for requests to the git host; null for Signalman's own account, and for a webhook. */
   readonly account: HostAccount | null;
   /** The web pages of the GitRepo's server. Absent if they are not known, and for a public server. */

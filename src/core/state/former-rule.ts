@@ -1,9 +1,11 @@
 import { type AlertedReceiver, receiverOf } from "../delivery/stream/alerted.ts";
+import { isAlertCleanup } from "../delivery/stream/cleanup-identity.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
 import { isWebhook } from "../destination/kinds.ts";
 import { isPager } from "../destination/receiver.ts";
 import { objectOf } from "../fleet/raw-value.ts";
 import type { SelectedGitRepo } from "../notification/resolving/match.ts";
+import { isPlatformNamespace } from "../notification/resolving/repository-policy.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { Notification } from "../notification/schema/notification.ts";
 import { parseNotification } from "../notification/schema/parse-notification.ts";
@@ -12,17 +14,24 @@ import type { CoreState } from "./core-state.ts";
 import { keyOf } from "./notification-set.ts";
 import { isRuleOf } from "./rule-for-deleted-git-repo.ts";
 
-// Makes the rule by which a receiver gets the end of a failure, after the configuration has changed. Whoever may write Deliveries
-// could forge what is stored there. So that is parsed as a Notification of the stream's namespace, and gets no more than one would.
+// Makes the rule by which a receiver gets the end of a failure, after the configuration has changed. A tenant that may write its
+// Deliveries could forge what is stored there. So that is parsed as a Notification of its namespace, and gets no more than one would.
 
-/** The rule that this process has paged by. It also covers a ClusterNotification whose fields cannot be stored or parsed again. */
+/** The rule that this process has paged by. It also covers a ClusterNotification in a tenant's namespace, whose fields are not stored. */
 const pagedBy = new WeakMap<AlertedReceiver, Rule>();
 
 /** The record of the receiver that has just got the stream's failure. */
-export function describeReceiver({ identity, thread }: StreamState, rule: Rule): AlertedReceiver {
-  const receiver = { ...receiverOf(rule, identity), thread: thread ?? undefined };
+export function describeReceiver({ identity, thread }: StreamState, rule: Rule, secretsHash?: string): AlertedReceiver {
+  const named = receiverOf(rule, identity);
+  const receiver = { ...named, thread: thread ?? undefined, secretsHash: named.pager && secretsHash };
   if (isPager(rule.config)) pagedBy.set(receiver, rule);
   return receiver;
+}
+
+export function withSecretsHash(receiver: AlertedReceiver, secretsHash: string | undefined): AlertedReceiver {
+  const [copy, rule] = [{ ...receiver, secretsHash }, pagedBy.get(receiver)];
+  if (rule !== undefined) pagedBy.set(copy, rule);
+  return copy;
 }
 
 /**
@@ -44,7 +53,8 @@ export function formerRule(state: CoreState, stream: StreamState, receiver: Aler
   const family = state.notifications.resolution.levels.in(gitRepoNamespace).find((it) => it.identity.name === notification.name);
   const suspended = family === undefined || (present?.suspended ?? family.spec.suspend === true);
   const { targets, target, timing } = present ?? rule;
-  return { ...rule, notification, targets, target, timing, suspended, order: "every", isFormer: true };
+  const secretsHash = isAlertCleanup(stream.identity) ? receiver.secretsHash : undefined;
+  return { ...rule, secretsHash, notification, targets, target, timing, suspended, order: "every", isFormer: true };
 }
 
 /** Applies the remembered overrides to the present default. */
@@ -71,17 +81,25 @@ function underPresentDefault(state: CoreState, stream: StreamState, receiver: Al
 function parsePager({ notifications }: CoreState, stream: StreamState, { pager }: AlertedReceiver): Rule | undefined {
   if (pager === undefined) return undefined;
   const { notification, destination, gitRepoNamespace: namespace } = stream.identity;
-  // A ClusterNotification names the namespace of each Secret, and a Notification must not.
-  const withoutOwnNamespace = (key: string, value: unknown) =>
-    /secretRef$/i.test(key) && objectOf(value)["namespace"] === namespace ? { ...objectOf(value), namespace: undefined } : value;
-  const written: unknown = JSON.parse(JSON.stringify({ ...pager, name: destination }, withoutOwnNamespace));
-  const levels = parseLevel({ namespace, name: notification.name }, { destinations: [written] });
+  const { kind, name } = notification;
+  if (kind === "ClusterNotification" && !isPlatformNamespace(namespace)) return undefined;
+  const spec = { destinations: [{ ...pager, name: destination }] };
+  // A ClusterNotification names the namespace of each Secret, and a Notification or an override does not.
+  const levels =
+    kind === "Notification" ? parseLevel({ namespace, name }, spec) : parseLevel({ name }, withSecretsIn(namespace, spec));
   return notifications.resolution.rulesUnder(levels, gitRepoOf(stream)).rules[0];
 }
 
+function withSecretsIn(namespace: string, spec: object): unknown {
+  const complete = (key: string, value: unknown) =>
+    /secretRef$/i.test(key) && value ? { namespace, ...objectOf(value) } : value;
+  return JSON.parse(JSON.stringify(spec, complete));
+}
+
 /** Empty if the spec is invalid. */
-function parseLevel(metadata: { namespace: string; name: string }, spec: object): readonly Notification[] {
-  const parsed = parseNotification({ apiVersion, kind: "Notification", metadata, spec });
+function parseLevel(metadata: { namespace?: string; name: string }, spec: unknown): readonly Notification[] {
+  const kind = metadata.namespace === undefined ? "ClusterNotification" : "Notification";
+  const parsed = parseNotification({ apiVersion, kind, metadata, spec });
   return parsed.kind === "valid" ? [parsed.notification] : [];
 }
 

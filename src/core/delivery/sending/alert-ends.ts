@@ -63,7 +63,10 @@ export function passOnReceivers(
 export function streamsAtPager(state: DeliveryState, { stream, rule }: Pick<Part, "stream" | "rule">): readonly StreamState[] {
   if (!isPager(rule.config)) return [];
   const others = streamsNamed(state, gitRepoNameOf(stream)).filter((it) => it !== stream && maySend(it));
-  return others.filter((it) => it.rule !== null && isSameReceiver(it.rule.config, rule.config));
+  // After a restart, a stream whose target is gone has no rule yet.
+  const hasPagedThere = ({ alerted = [] }: StreamState) =>
+    alerted.some((it) => JSON.stringify(it.pager) === JSON.stringify(rule.pager));
+  return others.filter((it) => (it.rule === null ? hasPagedThere(it) : isSameReceiver(it.rule.config, rule.config)));
 }
 
 function findHolder(state: DeliveryState, { stream, message }: Ending, matches: (holder: StreamState) => boolean) {

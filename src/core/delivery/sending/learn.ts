@@ -59,14 +59,10 @@ interface FailedSend {
   readonly outcome: Exclude<Outcome, { kind: "delivered" }>;
 }
 
-/** Nobody fixes the URL or the key of a receiver that was replaced, so its errors must not show for days. */
-const formerRejectsMs = 900_000;
-
 function learnFailure(state: DeliveryState, { stream, send, outcome }: FailedSend, now: number): Note {
   const { reason } = outcome;
   // Give up at last, so that one message cannot block the queue for ever.
-  const giveUpMs = send.rule.isFormer === true && outcome.kind === "park" ? formerRejectsMs : limits.giveUpMs;
-  if (send.rule.order === "every" && now - stream.triedSinceMs >= giveUpMs) {
+  if (send.rule.order === "every" && now - stream.triedSinceMs >= limits.giveUpMs) {
     giveUp(stream);
     markUnsaved(state, stream, { isUrgent: false, now });
     return { kind: "abandoned", ...send, reason };

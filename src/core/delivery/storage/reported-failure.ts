@@ -14,7 +14,8 @@ const saveFailuresMax = 5;
  * former repository: users have nothing to fix.
  */
 export function failureOf(stream: StreamState): string {
-  if (isCleanup(stream.identity) || (stream.orphanedFor === "unreported" && isMuted(stream))) return "";
+  if (isCleanup(stream.identity) || stream.rule?.isFormer === true || (stream.orphanedFor === "unreported" && isMuted(stream)))
+    return "";
   return (isPending(stream) ? stream.lastError : "") || stream.conditionError || (stream.stuck?.reason ?? "");
 }
 

@@ -42,6 +42,7 @@ const storedReceiver = z.object({
   isAdded: z.literal(true).optional(),
   target: z.string().optional(),
   pager: z.record(z.string(), z.unknown()).optional(),
+  secretsHash: z.string().optional(),
   isMessageOnly: z.literal(true).optional(),
   thread: storedThread.optional(),
 });

@@ -23,6 +23,8 @@ export interface AlertedReceiver {
   readonly target?: string | undefined;
   /** `Rule.pager`. It is left out for a ClusterNotification in a tenant's namespace, because a tenant may read its Deliveries. */
   readonly pager?: object | undefined;
+  /** With `pager`: the hash of the secret values that it has got. A cleanup stream has it only for `Rule.secretsHash`. */
+  readonly secretsHash?: string | undefined;
   /** Set if the receiver is no pager, so that nobody was paged there. */
   readonly isMessageOnly?: true | undefined;
   readonly thread?: Thread | undefined;

@@ -2,7 +2,7 @@ import type { Message } from "../../message/message.ts";
 import type { Thread } from "../../message/webhook/webhook-thread.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { DeliveryDocument } from "./delivery-document.ts";
-import type { OtherWriter, ParkCode } from "./outcome.ts";
+import type { Outcome, ParkCode } from "./outcome.ts";
 
 /**
  * An action for the engine. The contract on the order of effects:
@@ -42,7 +42,7 @@ export type Note =
   | { readonly kind: "dropped"; readonly stream: string; readonly commit: string; readonly reason: "behind" | "diverged" }
   | { readonly kind: "superseded" | "fellOff"; readonly stream: string; readonly count: number }
   /** `remark` is set if the message can never be shown, see `Outcome`. */
-  | (AboutMessage & { readonly kind: "delivered"; readonly remark?: string; readonly otherWriter?: OtherWriter })
+  | (AboutMessage & Omit<Extract<Outcome, { kind: "delivered" }>, "thread">)
   /** undecided: the rule's `when` could not be evaluated, so the message is not sent. */
   | (AboutMessage & { readonly kind: "undecided" | "retried" | "unknown" | "abandoned"; readonly reason: string })
   | (AboutMessage & { readonly kind: "parked"; readonly code: ParkCode; readonly reason: string })

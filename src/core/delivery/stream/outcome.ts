@@ -13,7 +13,14 @@ import type { Thread } from "../../message/webhook/webhook-thread.ts";
  *   the try began, or at `settledMs` if given (the request may have waited for its turn, or been one of several).
  */
 export type Outcome =
-  | { readonly kind: "delivered"; readonly remark?: string; readonly otherWriter?: OtherWriter; readonly thread?: Thread }
+  | {
+      readonly kind: "delivered";
+      readonly remark?: string;
+      readonly otherWriter?: OtherWriter;
+      readonly thread?: Thread;
+      /** For a pager: a hash of the secret values in the request. It is too short to give them away. */
+      readonly secretsHash?: string;
+    }
   | {
       readonly kind: "retry";
       readonly reason: string;

@@ -37,16 +37,20 @@ export interface ClusterReceiver {
  */
 export function clusterReceiversOf(family: Family, rulesOf: RulesOfChain, namespace: string): readonly ClusterReceiver[][] {
   const coversAll = workspaceChain(family).every((it) => selectsAll(it) && coversNamespace(it, namespace));
-  const placeOf = ({ destination, target, config }: Rule) => JSON.stringify([destination, target, addressOf(config)]);
+  // An override can select GitRepos that its default does not, and then applies alone.
+  const alone = coversAll ? [] : rulesByOverride({ ...family, top: [] }, rulesOf);
+  const lists = [...rulesByOverride(family, rulesOf), ...alone.map((it) => ({ ...it, override: `${it.override}+alone` }))];
+  const nameOf = ({ notification, destination }: Rule) => `${notification.kind}/${destination}`;
+  const placeOf = (rule: Rule) => JSON.stringify([nameOf(rule), rule.target, addressOf(rule.config)]);
   const [byDestination, served] = [new Map<string, ClusterReceiver[]>(), new Set<string>()];
-  for (const { override, rules: all } of rulesByOverride(family, rulesOf)) {
+  for (const { override, rules: all } of lists) {
     const asking = all.filter(({ events }) => clusterEvents.some((it) => events.has(it)));
-    for (const [destination, rules] of Map.groupBy(asking, (it) => it.destination)) {
+    for (const [name, rules] of Map.groupBy(asking, nameOf)) {
       if (rules.every((it) => served.has(placeOf(it)))) continue;
       for (const rule of rules) if (!rule.suspended) served.add(placeOf(rule));
-      const receivers = byDestination.get(destination) ?? [];
+      const receivers = byDestination.get(name) ?? [];
       receivers.push({ override, rules, selectsAll: override === "" && coversAll });
-      byDestination.set(destination, receivers);
+      byDestination.set(name, receivers);
     }
   }
   return [...byDestination.values()];
@@ -55,7 +59,8 @@ export function clusterReceiversOf(family: Family, rulesOf: RulesOfChain, namesp
 /** The rules of the whole workspace under the name "", and then those of each override for some GitRepos. */
 function rulesByOverride(family: Family, rulesOf: RulesOfChain): readonly { override: string; rules: readonly Rule[] }[] {
   const narrow = family.narrow.map((it) => ({ override: it.identity.name, rules: rulesOf([...workspaceChain(family), it]) }));
-  return [{ override: "", rules: gitRepoRulesOf({ ...family, narrow: [] }, rulesOf) }, ...narrow];
+  const rules = workspaceChain(family).length === 0 ? [] : gitRepoRulesOf({ ...family, narrow: [] }, rulesOf);
+  return [{ override: "", rules }, ...narrow];
 }
 
 /** Takes the rules of each destination from the first list that has it, so that no stream has two rules. */

@@ -42,6 +42,12 @@ function appsByCluster(state: CoreState, uid: string, now: number): ReadonlyMap<
   return new Map([...byCluster].map(([key, own]) => [key, own.map((it) => identityOf(it.bundleName))]));
 }
 
+/** An app, and the rule by which its own events are sent. */
+export interface ReportedApp {
+  readonly app: AppIdentity;
+  readonly rule: Rule;
+}
+
 /**
  * Returns a function that finds the cluster's apps whose own events go to a rule's receiver. Its readers may not know of the
  * others: they are another team's, or an override, an annotation or `when` has moved or muted them.
@@ -50,7 +56,7 @@ export function sortByReceiver(
   state: CoreState,
   { cluster, apps }: Departure,
   now: number,
-): (rule: Rule) => readonly AppIdentity[] {
+): (rule: Rule) => readonly ReportedApp[] {
   const reported = [...apps].flatMap(([uid, own]) => {
     const gitRepo = state.inventory.view(uid)?.gitRepo;
     const { rules } = gitRepo === undefined ? { rules: [] } : state.notifications.resolution.rulesOf(gitRepo);
@@ -63,17 +69,15 @@ export function sortByReceiver(
     (byReceiver.get(receiverName(asking)) ?? [])
       // A tenant that has shaped the request reads it, whatever the address.
       .filter(({ rule, isForeign }) => !isForeign || (rule.owner ?? asking.owner) === undefined)
-      .flatMap(({ rule, own }) => own.filter((app) => passesFilter(state, { rule, cluster, app })));
+      .flatMap(({ rule, own }) => own.map((app) => ({ app, rule })))
+      .filter((it) => passesFilter(state, cluster, it));
 }
 
 function receiverName({ notification: { kind, namespace, name }, destination, config }: Rule): string {
   return [kind, namespace, name, destination, addressOf(config)].join("/");
 }
 
-function passesFilter(
-  state: CoreState,
-  { rule, cluster, app }: { rule: Rule; cluster: ClusterRecord; app: AppIdentity },
-): boolean {
+function passesFilter(state: CoreState, cluster: ClusterRecord, { app, rule }: ReportedApp): boolean {
   if (rule.when === null || !asksForApps(rule)) return true;
   const stage = stageOfCluster(state, cluster, { target: rule.target, named: app.stage });
   const known = { app: appData({ listed: [app] }).app, cluster: null, installation: rule.installation ?? "" };

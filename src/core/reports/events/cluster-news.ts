@@ -1,7 +1,7 @@
-import type { AppIdentity } from "../../app/apps-on.ts";
+import { isCleanup } from "../../delivery/stream/cleanup-identity.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
 import { markUnsaved, openStream } from "../../delivery/stream/state.ts";
-import { type StreamIdentity, streamKey } from "../../delivery/stream/stream.ts";
+import { type StreamIdentity, type StreamState, streamKey } from "../../delivery/stream/stream.ts";
 import { addressOf } from "../../destination/receiver.ts";
 import type { ClusterRecord } from "../../fleet/record.ts";
 import { limits } from "../../limits.ts";
@@ -12,9 +12,9 @@ import type { Rule } from "../../notification/rule.ts";
 import { clusterEvents } from "../../notification/schema/destination-events.ts";
 import type { Departure } from "../../state/cluster-watch.ts";
 import type { CoreState } from "../../state/core-state.ts";
-import { findingApps, sortByReceiver } from "./cluster-apps.ts";
+import { type ReportedApp, findingApps, sortByReceiver } from "./cluster-apps.ts";
 import { receiversIn, ruleOn } from "./cluster-receivers.ts";
-import { composeClusterMessage, isBack, isNewSilence, passesForApp, reportEnd, reportSilence } from "./cluster-stream.ts";
+import { composeClusterMessage, isBack, isNewSilence, reportEnd, reportSilence, withFilterOfApps } from "./cluster-stream.ts";
 import { leaveOthers } from "./left-clusters.ts";
 import { clusterIdentity, clusterIn, isOfCluster, watchIdentity } from "./news-identity.ts";
 import { takeRule } from "./news.ts";
@@ -29,12 +29,14 @@ interface Checked {
 /** The apps of one cluster. */
 interface Apps {
   readonly isEmpty: boolean;
-  readonly reportedBy: (rule: Rule) => readonly AppIdentity[];
+  readonly reportedBy: (rule: Rule) => readonly ReportedApp[];
 }
 
 interface Pass {
   /** The keys of the streams that have a cluster and a rule. */
   readonly open: Set<string>;
+  /** By `seenKey`: the destinations that have watched clusters before this pass, and the silences that they have got. */
+  readonly seen: ReadonlySet<string>;
   readonly appsOn: (cluster: ClusterRecord) => Apps;
   /** The clusters of one workspace, and those of them that are away or have a stream. */
   readonly hearings: readonly Hearing[];
@@ -53,14 +55,22 @@ export function reportClusters(state: CoreState, { workspaces, departures }: Che
     return apps;
   };
   const effects = departures.flatMap((it) => reportDeparture(state, it, now));
-  const followed = new Set<string>();
-  for (const { identity } of state.delivery.streams.values()) if (isOfCluster(identity)) followed.add(clusterIn(identity).name);
+  const streams = [...state.delivery.streams.values()].filter((it) => isOfCluster(it.identity) && !isCleanup(it.identity));
+  const followed = new Set(streams.map((it) => clusterIn(it.identity).name));
+  const isRead = ({ identity, acknowledged }: StreamState) =>
+    clusterIn(identity).name === "" || acknowledged?.event === "ClusterOffline";
+  const seen = new Set(streams.filter(isRead).map(({ identity }) => seenKey(identity, clusterIn(identity).name)));
   for (const [namespace, hearings] of workspaces) {
     const concerned = hearings.filter((it) => it.state !== "heard" || followed.has(it.cluster.name));
     for (const receivers of activeReceiversIn(state, namespace))
-      effects.push(...reportToDestination(state, { open, appsOn, hearings, concerned, receivers }, now));
+      effects.push(...reportToDestination(state, { open, seen, appsOn, hearings, concerned, receivers }, now));
   }
   return [...effects, ...leaveOthers(state, { open, workspaces }, now)];
+}
+
+/** The same for all receivers of a destination. */
+function seenKey(identity: StreamIdentity, clusterName = ""): string {
+  return streamKey({ ...identity, subject: clusterName });
 }
 
 function sortApps(state: CoreState, onCluster: Departure, now: number): Apps {
@@ -105,7 +115,7 @@ function reportToDestination(
   pass: Pass & Pick<ReceiversAndCluster, "receivers">,
   now: number,
 ): DeliveryEffect[] {
-  const { receivers, hearings, concerned, open, appsOn } = pass;
+  const { receivers, hearings, concerned, open, seen, appsOn } = pass;
   const fresh = new Set(receivers.filter((receiver) => !markSeen(state, { ...pass, receiver }, now)));
   const allowed = new Map<string, ReadonlySet<Hearing>>();
   const isAllowed = (hearing: Hearing, { targets: own, hasPresetEvents }: Rule) => {
@@ -118,7 +128,9 @@ function reportToDestination(
   for (const hearing of concerned) {
     const { cluster } = hearing;
     for (const { receiver, rule, identity } of streamsOn(state, { receivers, cluster }, now)) {
-      const [known, isFirstPass] = [state.delivery.streams.get(streamKey(identity)), fresh.has(receiver)];
+      const known = state.delivery.streams.get(streamKey(identity));
+      // A further receiver still gets a silence that has reached none of the destination's receivers.
+      const isFirstPass = fresh.has(receiver) && (!seen.has(seenKey(identity)) || seen.has(seenKey(identity, cluster.name)));
       const isSilent = (isSilentFor(rule, hearing) || (isFirstPass && hearing.state === "unproven")) && !isAllowed(hearing, rule);
       if (known === undefined && (!isSilent || count >= limits.newsStreamsMax)) continue;
       const apps = isSilent && isNewSilence(known, rule) ? appsToName(state, { receiver, rule, apps: appsOn(cluster) }) : null;
@@ -160,7 +172,7 @@ function reportDeparture(state: CoreState, departure: Departure, now: number): D
     const apps = reportedBy(rule);
     if (!rule.events.has("ClusterRemoved") || (apps.length === 0 && !state.delivery.streams.has(streamKey(identity)))) return [];
     const message = composeClusterMessage(state, { rule, cluster, event: "ClusterRemoved", apps }, now);
-    return reportEnd(state, { identity, rule: passesForApp(rule, message, apps) ? { ...rule, when: null } : rule, message }, now);
+    return reportEnd(state, { identity, rule: withFilterOfApps(rule, message, apps), message }, now);
   });
 }
 

@@ -1,4 +1,3 @@
-import type { AppIdentity } from "../../app/apps-on.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
 import { lacksPage } from "../../delivery/stream/alerted.ts";
 import { forgetPositions } from "../../delivery/stream/received.ts";
@@ -12,7 +11,7 @@ import { eventDocument } from "../../message/event-document.ts";
 import type { Message } from "../../message/message.ts";
 import { type EventType, type Rule, sendingEvery } from "../../notification/rule.ts";
 import type { CoreState } from "../../state/core-state.ts";
-import { stageOfCluster } from "./cluster-apps.ts";
+import { type ReportedApp, stageOfCluster } from "./cluster-apps.ts";
 import { lastTold, rememberNews, reportNews } from "./news.ts";
 import { type Hearing, togetherMs } from "./silences.ts";
 
@@ -29,7 +28,7 @@ interface ClusterStream {
 interface Silence extends ClusterStream {
   readonly hearing: Hearing;
   /** The cluster's apps that the receiver reports. */
-  readonly apps: readonly AppIdentity[];
+  readonly apps: readonly ReportedApp[];
   /** True if the receiver is new. A cluster that is silent at first sight is remembered but not reported. */
   readonly isFirstPass: boolean;
 }
@@ -54,7 +53,7 @@ export function reportSilence(state: CoreState, silence: Silence, now: number): 
   const { cluster, heardMs } = hearing;
   const known = state.delivery.streams.get(streamKey(identity));
   const message = composeClusterMessage(state, { rule: silence.rule, cluster, event: "ClusterOffline", apps }, now);
-  const rule = inOrder(passesForApp(silence.rule, message, apps) ? { ...silence.rule, when: null } : silence.rule);
+  const rule = inOrder(withFilterOfApps(silence.rule, message, apps));
   if (known === undefined && (isFirstPass || asksFor(rule, message).kind === "no")) {
     // A silence that the filter rejects is not remembered, so it is reported if a label or an edit lets it pass later.
     const wantsReturn = asksFor(rule, { ...message, event: "ClusterOnline" }).kind !== "no";
@@ -88,23 +87,29 @@ function inOrder(rule: Rule): Rule {
   return isPager(rule.config) ? sendingEvery(rule) : rule;
 }
 
-/** True if `when` reads `app`, and accepts the message for one of the cluster's apps. */
-export function passesForApp({ when, installation }: Rule, message: Message, apps: readonly AppIdentity[]): boolean {
-  if (when?.fields.some((it) => /^apps?\b/.test(it)) !== true) return false;
-  const document = eventDocument(message, installation);
-  return apps.some((app) => when.ask({ ...document, ...appData({ listed: [app], count: 1 }) }).kind === "yes");
+/**
+ * The rule without its `when`, if the filter of one of the cluster's apps accepts the message for that app. The rule's own filter
+ * may need an app, or an override may have replaced it.
+ */
+export function withFilterOfApps(own: Rule, message: Message, apps: readonly ReportedApp[]): Rule {
+  if (asksFor(own, message).kind === "yes") return own;
+  const document = eventDocument(message, own.installation);
+  const accepts = ({ app, rule: { events, when } }: ReportedApp) =>
+    events.has(message.event) &&
+    (when === null || when.ask({ ...document, ...appData({ listed: [app], count: 1 }) }).kind === "yes");
+  return apps.some(accepts) ? { ...own, when: null } : own;
 }
 
 interface ClusterNews {
   readonly rule: Rule;
   readonly cluster: ClusterRecord;
   readonly event: EventType;
-  readonly apps?: readonly AppIdentity[];
+  readonly apps?: readonly ReportedApp[];
 }
 
 export function composeClusterMessage(state: CoreState, { rule, cluster, event, apps }: ClusterNews, now: number): Message {
   const { target } = rule;
-  const names = apps && [...new Set(apps.map((it) => it.name))].sort();
+  const names = apps && [...new Set(apps.map((it) => it.app.name))].sort();
   const listed = names && { apps: names.slice(0, listedMax), appCount: names.length };
   const named = { namespace: cluster.namespace, name: cluster.displayName, ...listed };
   const stages = [stageOfCluster(state, cluster, { target })];
