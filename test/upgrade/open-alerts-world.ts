@@ -159,6 +159,24 @@ export async function unblock(world: World): Promise<void> {
   await world.stage.pass(failsMs);
 }
 
+/** An app crashes on c2. Then c1 and c2 go silent together, and so share an alert. Later c3 gets an alert of its own. */
+export const playSilences: Story = async (world, ...rest) => {
+  const [{ fleet }, step] = [world.stage, await begin(world, ...rest)];
+  await step(() => fleet.addCluster({ name: "c3", labels: { stage: "prod" } }));
+  await step(() => fleet.setHealthy(crashed[0]!, false));
+  for (const clusters of [["c1", "c2"], ["c3"]]) {
+    await step(() => clusters.forEach((it) => fleet.setClusterOnline(it, false)));
+    await step(() => {});
+  }
+};
+
+/** Ends each outage of `playSilences`. */
+export async function reconnect({ stage }: World): Promise<void> {
+  for (const it of stage.fleet.clusterNames) stage.fleet.setClusterOnline(it, true);
+  stage.fleet.setHealthy(crashed[0]!, true);
+  await stage.pass(failsMs);
+}
+
 /** What a version left behind after a story: in Kubernetes, on the git host and at the receivers. */
 export interface LeftBehind {
   readonly head: string;

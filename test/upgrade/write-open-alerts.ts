@@ -3,11 +3,11 @@ import { dirname, join } from "node:path";
 import { copiedPager, shipped } from "../stories/apps/on-call.ts";
 import { readmeInstall } from "../support/samples/readme-install.ts";
 import { pagingProduction, playOutages } from "./guessed-stages.ts";
-import { type LeftBehind, playBlocks, playFailures, startWorld } from "./open-alerts-world.ts";
+import { type LeftBehind, playBlocks, playFailures, playSilences, startWorld } from "./open-alerts-world.ts";
 
 /**
  * `node test/upgrade/write-open-alerts.ts VERSION` keeps what the code in src/ leaves behind while many alerts are open,
- * and while GitRepos are blocked.
+ * while GitRepos are blocked, and while clusters are silent.
  * If a change of the simulators makes a file unfit for its world, write it again with the src/, deploy/ and docs/recipes/ of
  * its own version. A file that the present code writes under an earlier version's name proves nothing.
  */
@@ -26,6 +26,7 @@ const files = [
   [`open-alerts/${version}`, playFailures, pagingAll()],
   [`open-alerts/${version}-with-targets`, playFailures, pagingAll({ targets })],
   [`blocked/${version}`, playBlocks, pagingAll()],
+  [`silent-clusters/${version}`, playSilences, pagingAll()],
   [`guessed-stages/${version}`, playOutages, pagingProduction()],
 ] as const;
 

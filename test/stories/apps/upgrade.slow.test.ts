@@ -7,7 +7,9 @@ import {
   type LeftBehind,
   playBlocks,
   playFailures,
+  playSilences,
   type Post,
+  reconnect,
   startWorld,
   unblock,
   type World,
@@ -128,6 +130,23 @@ test.each(playedFilesIn(join(folder, "../blocked")))(
     if (file === "0.3.0.jsonl") expect(JSON.stringify(corrections.at(-1))).toContain("✅ scanner 1.1 is deployed");
     else expect(corrections).toEqual([]);
     await unblock(world);
+    expect(pagesOf(world.posts).toSorted()).toEqual(open.map((it) => `resolve ${it}`));
+  },
+);
+
+test.each(playedFilesIn(join(folder, "../silent-clusters")))(
+  "an upgrade from %s with silent clusters sends nothing, and their alerts are resolved",
+  async (file) => {
+    const left = JSON.parse(readFileSync(join(folder, "../silent-clusters", file), "utf8")) as LeftBehind;
+    const open = openAlerts(left.pages);
+    expect(open).toHaveLength(3);
+    for (const text of ["Clusters c1 and c2", "Cluster c3"]) expect(JSON.stringify(left.pages)).toContain(text);
+    await using world = await startWorld();
+    await prepareUpgrade(world, left, playSilences);
+    await world.stage.restart(4 * failsMs);
+    await world.stage.restart(failsMs);
+    expect({ posts: world.posts, writes: world.writes }).toEqual({ posts: [], writes: [] });
+    await reconnect(world);
     expect(pagesOf(world.posts).toSorted()).toEqual(open.map((it) => `resolve ${it}`));
   },
 );
