@@ -44,8 +44,9 @@ export const limits = {
   retryMinMs: 1_000,
   /** A message is given up after this, but only under `order: every` or if it is the last one about a deleted GitRepo. */
   giveUpMs: 259_200_000,
-  /** A parked message is tried again after this: 5 min if a Secret is the cause, else 1 h. */
+  /** Secrets are not watched. So a message whose error a Secret can fix, as for any webhook, is tried again within this time. */
   parkedSecretMs: 300_000,
+  /** Any other parked message is tried again within this time. */
   parkedMs: 3_600_000,
   /** After an unknown outcome, writes wait until this long after the attempt began. GitHub ends requests by then. */
   unknownOutcomeMs: 10_000,

@@ -91,7 +91,7 @@ describe("the outcome of each receiver behaviour (docs/reference/webhooks.md)", 
       {
         outcome: "parked",
         reason: "HOST answered 410. The receiver is permanently gone: remove the destination or change its URL.",
-        againMs: [hourMs, hourMs + 1_000],
+        againMs: [300_000, 301_000],
         requests: 2,
       },
     ],
@@ -150,7 +150,7 @@ describe("the outcome of each receiver behaviour (docs/reference/webhooks.md)", 
     const untrusted = await startWebhookReceiver(receiver, { tls });
     try {
       await delivery.start({ hook: { url: untrusted.url } });
-      await delivery.until(() => false, 2 * hourMs);
+      await delivery.until(() => false, hourMs);
       expect(new Set(delivery.notes.map((it) => it.kind))).toEqual(new Set(["retried"]));
       expect(delivery.notes[0]?.reason).toContain("is not trusted; set its CA in tls.caSecretRef");
       expect(delivery.notes.length).toBeLessThan(30);

@@ -288,3 +288,11 @@ test("under `every`, days without a running process do not make the first failur
   const effects = feed(second, { kind: "sent", stream: send?.stream ?? "", outcome }, laterMs + limits.unknownOutcomeMs);
   expect(effects).toContainEqual({ kind: "note", note: expect.objectContaining({ kind: "retried" }) as object });
 });
+
+test("unlike a webhook, a git host that has rejected a message gets it again only after an hour", () => {
+  const { state, stream } = sending();
+  const outcome: Outcome = { kind: "park", code: "Gone", reason: "410" };
+  feed(state, { kind: "sent", stream, outcome }, startMs);
+  expect(sendsOf(feed(state, null, startMs + limits.parkedMs - 1))).toEqual([]);
+  expect(sendsOf(feed(state, null, startMs + limits.parkedMs))).toHaveLength(1);
+});

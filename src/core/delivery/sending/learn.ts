@@ -1,6 +1,7 @@
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import type { DeliveryEffect, Note, Send } from "../stream/effect.ts";
+import { isWebhook } from "../../destination/kinds.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import type { Outcome, ParkCode } from "../stream/outcome.ts";
 import { dropFront, giveUp, shiftFront } from "../stream/queue.ts";
@@ -69,14 +70,16 @@ function learnFailure(state: DeliveryState, { stream, send, outcome }: FailedSen
   }
   // Save the first failure and each parking, so that users see them in the Delivery.
   if (stream.lastError === "" || outcome.kind === "park") markUnsaved(state, stream, { isUrgent: false, now });
+  // A webhook's URL or key may be corrected in a Secret at any time, and only the next request shows that.
+  const pauseMaxMs = isWebhook(send.rule.config) ? limits.parkedSecretMs : Infinity;
   if (outcome.kind === "park") {
-    const notBeforeMs = now + parkedMsOf(outcome.code, stream.front.parkings);
+    const notBeforeMs = now + Math.min(parkedMsOf(outcome.code, stream.front.parkings), pauseMaxMs);
     becomeParked(stream, { parkedFor: outcome.code, parkedCommit: positionOf(send.message).commit, notBeforeMs }, reason);
     dropLeft(stream, send.message);
 
     return { kind: "parked", ...send, code: outcome.code, reason };
   }
-  awaitRetry(stream, outcome, now);
+  awaitRetry(stream, outcome, { now, pauseMaxMs });
   dropLeft(stream, send.message);
   return { kind: outcome.kind === "retry" ? "retried" : "unknown", ...send, reason };
 }

@@ -105,13 +105,16 @@ export function becomeParked(
 export function awaitRetry(
   stream: Tries & { readonly key: string },
   outcome: Exclude<Outcome, { kind: "delivered" | "park" }>,
-  now: number,
+  { now, pauseMaxMs }: { readonly now: number; readonly pauseMaxMs: number },
 ): void {
   const { front, key } = stream;
   const isRetry = outcome.kind === "retry";
-  const askedMs = isRetry ? outcome.notBeforeMs : (outcome.settledMs ?? front.leftMs + limits.unknownOutcomeMs);
+  const wantedMs = isRetry ? outcome.notBeforeMs : (outcome.settledMs ?? front.leftMs + limits.unknownOutcomeMs);
+  // The endpoint enforces the rest of its own pause, which must not delay the message once the destination has another URL.
+  const askedMs = isRetry && outcome.endpointUntilMs >= wantedMs ? Math.min(wantedMs, now + pauseMaxMs) : wantedMs;
+  const maxMs = Math.min(retryMaxMs, pauseMaxMs);
   const failures = front.failures + (isWaiting(outcome) ? 0 : 1);
-  const pauseMs = isWaiting(outcome) ? 0 : backoffMs(failures, key, { minMs: limits.retryMinMs, maxMs: retryMaxMs });
+  const pauseMs = isWaiting(outcome) ? 0 : backoffMs(failures, key, { minMs: limits.retryMinMs, maxMs });
   const isDeferred = isRetry && outcome.isOverBudget === true;
   changeFront(stream, {
     phase: "stored",

@@ -8,7 +8,7 @@ import type { Thread } from "../../message/webhook/webhook-thread.ts";
  * - retry: it did not arrive. Retry from `notBeforeMs` (0: use the stream's backoff). The whole endpoint pauses until
  *   `endpointUntilMs` (a rate limit, Retry-After). `endpoint` is set if the endpoint is not at fault: it answered and only this
  *   message failed, or it was not called.
- * - park: a retry cannot help (400, 401, 404, 410, 422, a missing Secret). Wait for a change, or for `limits.parkedMs`.
+ * - park: a retry cannot help (400, 401, 404, 410, 422, a missing Secret). Wait for a change, or for minutes (learn.ts).
  * - unknown: it may have arrived (lost answer, time-out, cut connection). Read before writing again, at the earliest 10 s after
  *   the try began, or at `settledMs` if given (the request may have waited for its turn, or been one of several).
  */
