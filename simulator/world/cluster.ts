@@ -1,5 +1,5 @@
 import type { Duration, Process } from "./agenda.ts";
-import { withCondition } from "./fleet-conditions.ts";
+import { type FleetCondition, withCondition } from "./fleet-conditions.ts";
 import { LiveContents } from "./live-contents.ts";
 import { keyOf, liveKey, timestamp, type BundleDeploymentState, type ClusterState, type FleetContext } from "./fleet-model.ts";
 import { deploymentState, readyMessage, resourceCounts, summaryOf, worstState, type SummaryItem } from "./fleet-summary.ts";
@@ -13,12 +13,14 @@ export interface ClusterOptions {
   readonly labels?: Readonly<Record<string, string>>;
   /** The name shown to users. Default: `name`. */
   readonly displayName?: string;
+  /** If false, the first agent does not start until `setOnline`. */
+  readonly hasAgent?: boolean;
 }
 
 /** Registers a downstream cluster: its own namespace, its Cluster object, and an agent that is online and checks in. */
 export function createCluster(
   context: FleetContext,
-  { namespace, name, labels = {}, displayName = "" }: ClusterOptions,
+  { namespace, name, labels = {}, displayName = "", hasAgent = true }: ClusterOptions,
 ): ClusterState {
   const ownNamespace = `cluster-${namespace}-${name}`;
   context.objects.put("Namespace", {
@@ -32,10 +34,10 @@ export function createCluster(
     ownNamespace,
     displayName,
     labels,
-    isOnline: true,
+    isOnline: hasAgent,
     isBusy: false,
     status: {
-      agent: { lastSeen: timestamp(context.agenda.nowMs), namespace: "cattle-fleet-system" },
+      agent: { lastSeen: hasAgent ? timestamp(context.agenda.nowMs) : null, namespace: "cattle-fleet-system" },
       conditions: withCondition([], { type: "Processed", status: "True" }, timestamp(context.agenda.nowMs)),
       namespace: ownNamespace,
     },
@@ -45,7 +47,7 @@ export function createCluster(
   context.clusters.set(keyOf(cluster), cluster);
   putCluster(context, cluster);
   writeClusterStatus(context, cluster);
-  cluster.checkins = context.agenda.start(checkins(context, cluster, context.timings.agentCheckin));
+  if (hasAgent) cluster.checkins = context.agenda.start(checkins(context, cluster, context.timings.agentCheckin));
   for (const bundle of context.bundles.values()) context.wake.bundle(bundle);
   return cluster;
 }
@@ -84,6 +86,15 @@ export function setOnline(context: FleetContext, cluster: ClusterState, isOnline
 export function writeCheckin(context: FleetContext, cluster: ClusterState, agoMs: number): void {
   const agent = { lastSeen: timestamp(context.agenda.nowMs - agoMs), namespace: "cattle-fleet-system" };
   cluster.status = { ...cluster.status, agent };
+  context.objects.putStatus("Cluster", cluster, cluster.status);
+}
+
+/** Deletes the agent and clears its check-in, as Fleet's `importCluster` does (fleet-facts §2.4). `setOnline` starts the new one. */
+export function redeployAgent(context: FleetContext, cluster: ClusterState): void {
+  setOnline(context, cluster, false);
+  const others = (cluster.status["conditions"] as readonly FleetCondition[]).filter((it) => it.type !== "Imported");
+  const conditions = withCondition(others, { type: "Imported", status: "True" }, timestamp(context.agenda.nowMs));
+  cluster.status = { ...cluster.status, conditions, agent: { lastSeen: null, namespace: "cattle-fleet-system" } };
   context.objects.putStatus("Cluster", cluster, cluster.status);
 }
 

@@ -1,5 +1,5 @@
 import { noticeLater } from "./cluster-agent.ts";
-import { deploymentsOf } from "./cluster.ts";
+import { deploymentsOf, redeployAgent } from "./cluster.ts";
 import { removeBundle } from "./fleet-bundle.ts";
 import { type ClusterState, type FleetContext, type GitRepoState, liveKey } from "./fleet-model.ts";
 import type { LiveContent } from "./live-contents.ts";
@@ -53,6 +53,11 @@ export class Mishaps {
 
   setTokenExpired(hasExpired: boolean): void {
     this.#context.hasTokenExpired = hasExpired;
+  }
+
+  /** Rancher's "Force Update" of a cluster. The new agent does not start until `setClusterOnline`. */
+  redeployAgent(name: string): void {
+    redeployAgent(this.#context, clusterNamed(this.#context, name));
   }
 
   /** A busy agent applies nothing, although its cluster is online. It catches up when it is free again. */

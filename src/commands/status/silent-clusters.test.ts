@@ -36,6 +36,16 @@ test("one silent cluster is named, and does not count as ready. One that is join
   });
 });
 
+test("a cluster whose redeployed agent never started is silent from the redeploy", async () => {
+  const { shown, objects } = await terminal({ c1: 0, c2: 0, c3: 0 }, { intervalMs: 60_000 });
+  const place = { namespace: "fleet-default", name: "c1" };
+  const conditions = [{ type: "Imported", status: "True", lastUpdateTime: new Date(stagedNowMs - 360_000).toISOString() }];
+  const redeployed = { agent: { lastSeen: null }, conditions, summary: { desiredReady: 2, ready: 2 } };
+  const write = { nowMs: 0, namespace: place.namespace, subresource: "status" } as const;
+  objects.replace(kinds.cluster, { ...objects.find(kinds.cluster, place)!, status: redeployed }, write);
+  expect(await shown(status)).toMatch(/deployed +2\/3.*\n +silent since 22:24 UTC on 02 Nov: c1$/);
+});
+
 test("the check-in interval is the one that run has", async () => {
   const { shown } = await terminal({ c1: 6, c2: 4, c3: 0 }, { intervalMs: 60_000 });
   expect(await shown(status)).toMatch(/silent since 22:24 UTC on 02 Nov: c1$/);

@@ -2,7 +2,7 @@ import { limits } from "../limits.ts";
 import type { ClusterRecord } from "./record.ts";
 
 // A cluster whose agent has missed three check-ins is **silent**, and people are told so. It is **offline** once a success may
-// leave it out, which takes longer if check-ins are frequent. Before its first check-in, a new cluster is **joining**.
+// leave it out, which takes longer if check-ins are frequent. A cluster that has never had an agent is **joining**.
 
 type Interval = Pick<ClusterRecord, "checkinIntervalMs">;
 
@@ -31,8 +31,19 @@ export function isSilent(cluster: Interval & Pick<ClusterRecord, "lastSeenMs">, 
   return cluster.lastSeenMs !== 0 && now >= cluster.lastSeenMs + silentAfterMs(cluster);
 }
 
-/** The time at which a cluster last came back from being offline (`ClusterRecord.backMs`). `before` is its previous record. */
-export function backMsOf({ lastSeenMs }: ClusterRecord, before: ClusterRecord | undefined): number {
-  if (before === undefined || before.lastSeenMs === 0) return 0;
-  return lastSeenMs - before.lastSeenMs >= offlineAfterMs(before) ? lastSeenMs : before.backMs;
+/** The last check-in that proves that the agent was running; 0 if there is none. An estimate only dates a silence. */
+export function provenCheckinMs(cluster: ClusterRecord | null): number {
+  return cluster === null || cluster.isLastSeenEstimated === true ? 0 : cluster.lastSeenMs;
+}
+
+/** Adds what only the cluster's previous record shows: the check-in that a redeploy has cleared, and `backMs`. */
+export function withEarlierCheckins(cluster: ClusterRecord, before: ClusterRecord | null): ClusterRecord {
+  if (before?.uid !== cluster.uid || before.lastSeenMs === 0) return cluster;
+  if (provenCheckinMs(cluster) !== 0) {
+    const isBack = cluster.lastSeenMs - before.lastSeenMs >= offlineAfterMs(before);
+    return { ...cluster, backMs: isBack ? cluster.lastSeenMs : before.backMs };
+  }
+  const { isLastSeenEstimated: _replaced, ...rest } = cluster;
+  const { lastSeenMs, backMs, isLastSeenEstimated } = before;
+  return { ...rest, lastSeenMs, backMs, ...(isLastSeenEstimated && { isLastSeenEstimated }) };
 }

@@ -1,6 +1,6 @@
 import { GuestAdmission } from "./admission.ts";
 import { ChangeLog } from "./change-log.ts";
-import { backMsOf } from "./checkins.ts";
+import { withEarlierCheckins } from "./checkins.ts";
 import { ClusterNamespaces } from "./cluster-namespaces.ts";
 import { type EndedJobs, JobIndex } from "./job-index.ts";
 import { matchesLabels } from "./label-selector.ts";
@@ -170,7 +170,7 @@ export class Inventory {
       case "Cluster": {
         const clusters = this.#clusters.get(kept.namespace) ?? new Map<string, ClusterRecord>();
         this.#clusters.set(kept.namespace, clusters);
-        clusters.set(kept.name, { ...kept, backMs: backMsOf(kept, clusters.get(kept.name)) });
+        clusters.set(kept.name, withEarlierCheckins(kept, clusters.get(kept.name) ?? null));
         return this.#touchCluster(kept, touched);
       }
       case "ClusterGroup": {

@@ -1,8 +1,9 @@
 import { limits } from "../limits.ts";
 import { isComputedNamespace } from "./cluster-namespaces.ts";
+import { conditionMs } from "./condition.ts";
 import { readMetadata } from "./metadata.ts";
 import { isPlatformNamespace } from "./platform-namespace.ts";
-import { type RawObject, flagOf, nameOf, objectOf, textsOf, timeMsOf } from "./raw-value.ts";
+import { type RawObject, flagOf, nameOf, numberOf, objectOf, textsOf, timeMsOf } from "./raw-value.ts";
 import { keyOf } from "./record-key.ts";
 import type { ClusterRecord } from "./record.ts";
 
@@ -19,7 +20,6 @@ export function projectCluster(
   const metadata = readMetadata(object);
   if (metadata === null) return null;
   const status = objectOf(object["status"]);
-  const agent = objectOf(status["agent"]);
   const deploymentNamespace = nameOf(status["namespace"]);
   const isRenamed = deploymentNamespace !== "" && !isComputedNamespace(deploymentNamespace, metadata.namespace, metadata.name);
   return {
@@ -32,12 +32,24 @@ export function projectCluster(
     paused: flagOf(objectOf(object["spec"])["paused"]),
     creationMs: metadata.creationMs,
     ...(metadata.deleting && { deleting: true }),
-    lastSeenMs: timeMsOf(agent["lastSeen"]),
+    ...readCheckin(status, metadata.creationMs),
     checkinIntervalMs,
     backMs: 0,
     ...(isRenamed && { deploymentNamespace }),
     ...kubeconfigSecretOf(objectOf(object["spec"]), metadata.namespace),
   };
+}
+
+/**
+ * Fleet clears `lastSeen` when it redeploys an agent, and dates that in the condition `Imported` (fleet-facts §2.4). The reports
+ * of the former agent stay, which distinguishes the cluster from a new one.
+ */
+function readCheckin(status: RawObject, creationMs: number): Pick<ClusterRecord, "lastSeenMs" | "isLastSeenEstimated"> {
+  const lastSeenMs = timeMsOf(objectOf(status["agent"])["lastSeen"]);
+  const resources = numberOf(objectOf(status["resourceCounts"])["desiredReady"]);
+  const readyBundles = numberOf(objectOf(status["summary"])["ready"]);
+  if (lastSeenMs !== 0 || resources + readyBundles === 0) return { lastSeenMs };
+  return { lastSeenMs: Math.max(conditionMs(status, "Imported"), creationMs), isLastSeenEstimated: true };
 }
 
 /**

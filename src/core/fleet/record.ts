@@ -256,8 +256,10 @@ export interface ClusterRecord {
   readonly creationMs: number;
   /** Set while Fleet unregisters the cluster. */
   readonly deleting?: true;
-  /** `status.agent.lastSeen`; 0 if the agent never checked in. */
+  /** The last known check-in, which outlasts a redeploy of the agent (checkins.ts); 0 if the cluster never had an agent. */
   readonly lastSeenMs: number;
+  /** Set if Fleet has cleared the check-in. `lastSeenMs` is then the time of the redeploy. */
+  readonly isLastSeenEstimated?: true;
   /** The time of the agent's first check-in after it counted as offline (checkins.ts); 0 if that was not seen. */
   readonly backMs: number;
   /** Fleet's `agentCheckinInterval`, from Signalman's settings; Fleet's default 15 min if unset. */

@@ -57,3 +57,12 @@ test.each<[string, RegExp, ...Look[]]>([
 ])("a gate's status if %s", (_name, expected, ...looks) => {
   expect(statusAfter(...looks)).toMatch(expected);
 });
+
+test("a redeploy of the agent is no check-in", () => {
+  const judged = [{ deployment: healthy, cluster: "c1", assignment: { health: {} }, verdict: { status: "ready", okMs: 0 } }];
+  const judgement = { judged, rollout: sampleRollout("b", "ready") } as unknown as Judgement;
+  const cluster = { lastSeenMs: 900_000, isLastSeenEstimated: true, checkinIntervalMs: 1_000 };
+  const view = { clusterOf: () => cluster } as unknown as GitRepoView;
+  const observation = observationOf(judgement, { view, modified: "failure" }, { fromMs: 0, untilMs: 900_000 });
+  expect(observation).toMatchObject({ checkedInMs: 0, silentNames: ["c1"] });
+});

@@ -1,3 +1,4 @@
+import { provenCheckinMs } from "../fleet/checkins.ts";
 import { hash } from "node:crypto";
 import type { GitRepoView } from "../fleet/inventory.ts";
 import { clusterKeyOf } from "../fleet/record-key.ts";
@@ -59,7 +60,8 @@ export function observationOf(
   let silentFromMs = Infinity;
   const silent = new Set(rollout.clusters.offlineNames);
   for (const { deployment, verdict, cluster } of judged) {
-    const { lastSeenMs = 0, checkinIntervalMs = 0 } = view.clusterOf(deployment) ?? {};
+    const record = view.clusterOf(deployment);
+    const [lastSeenMs, checkinIntervalMs] = [provenCheckinMs(record), record?.checkinIntervalMs ?? 0];
     const missedMs = lastSeenMs + checkinIntervalMs + checkinSlackMs;
     healthySinceMs = Math.max(healthySinceMs, verdict.okMs);
     checkedInMs = Math.min(checkedInMs, lastSeenMs);

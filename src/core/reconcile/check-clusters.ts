@@ -1,4 +1,5 @@
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
+import { withEarlierCheckins } from "../fleet/checkins.ts";
 import type { ClusterRecord, FleetRecord, RecordChange } from "../fleet/record.ts";
 import { findingApps } from "../reports/events/cluster-apps.ts";
 import { reportClusters, stageOfCluster } from "../reports/events/cluster-news.ts";
@@ -20,9 +21,10 @@ export function noteClusterChange(state: CoreState, { before, change, isRoutine 
   const { clusterWatch } = state;
   if (!isRoutine || clusterWatch.late.has(before?.uid ?? "")) touchClusters(state);
   if (before?.kind !== "Cluster" || state.delivery.shard !== "") return;
-  const after = change.kind === "put" && change.record.kind === "Cluster" ? change.record : undefined;
-  if (after === undefined || after.lastSeenMs < before.lastSeenMs) clusterWatch.heardMs.delete(before.uid);
-  else if (after.lastSeenMs > before.lastSeenMs) clusterWatch.heardMs.set(before.uid, now);
+  const known = state.inventory.cluster(before.namespace, before.name) ?? before;
+  const after = change.kind === "put" && change.record.kind === "Cluster" ? withEarlierCheckins(change.record, known) : undefined;
+  if (after === undefined || after.lastSeenMs < known.lastSeenMs) clusterWatch.heardMs.delete(before.uid);
+  else if (after.lastSeenMs > known.lastSeenMs) clusterWatch.heardMs.set(before.uid, now);
   if (state.isSynced && isRegistered(before) && !(after && isRegistered(after)))
     clusterWatch.departures.push({ cluster: before, apps: findingApps(state, now)(before) });
 }
@@ -61,6 +63,6 @@ function seriesOf(state: CoreState, hearings: readonly Hearing[], now: number): 
     outages.set(it, outageMs);
   }
   return hearings
-    .filter((it) => it.state !== "unproven")
+    .filter((it) => it.state !== "unproven" && it.state !== "redeployed")
     .map((it) => ({ cluster: it.cluster, stage: stageOfCluster(state, it.cluster), outageMs: outages.get(it) }));
 }

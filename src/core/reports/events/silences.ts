@@ -15,9 +15,10 @@ export interface Hearing {
   readonly heardMs: number;
   /**
    * - late: it has missed a check-in, which says nothing yet.
+   * - redeployed: only the time of its agent's redeploy is known. It may have been silent before that, so it is not back.
    * - unproven: it is silent by the clock, but its agent may have had no way to check in, or Signalman none to see that.
    */
-  readonly state: "joining" | "heard" | "late" | "unproven" | "silent";
+  readonly state: "joining" | "heard" | "late" | "redeployed" | "unproven" | "silent";
   /** Set with "silent" if it has missed only two check-ins, but stopped together with a cluster that has missed three. */
   readonly isEarly?: true;
 }
@@ -54,7 +55,10 @@ function hearingOf({ clusterWatch }: CoreState, cluster: ClusterRecord, { alarm,
   if (lastSeenMs === 0) return { cluster, heardMs, state: "joining" };
   const silentMs = heardMs + silentAfterMs(cluster);
   const isLate = alarm.now >= heardMs + Math.max(2 * checkinIntervalMs, punctualMs(cluster));
-  if (!alarm.passed(silentMs)) return { cluster, heardMs, state: isLate ? "late" : "heard" };
+  if (!alarm.passed(silentMs)) {
+    if (cluster.isLastSeenEstimated === true) return { cluster, heardMs, state: "redeployed" };
+    return { cluster, heardMs, state: isLate ? "late" : "heard" };
+  }
   // This process may have begun because the management cluster is back.
   const dueMs = Math.max(silentMs, clusterWatch.syncedMs + Math.max(punctualMs(cluster), reconnectMs));
   return { cluster, heardMs, state: alarm.passed(dueMs) && watched.passed(dueMs) ? "silent" : "unproven" };

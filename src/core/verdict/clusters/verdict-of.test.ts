@@ -24,6 +24,7 @@ test.each<[Partial<Health>, Partial<ClusterRecord>, Partial<Verdict>]>([
   [{ code: "NotReady", isResourceError: true }, silent, { failedMs: 61_000, showsError: true }],
   [{ code: "NotReady" }, {}, { failedMs: 601_000, showsError: false, isOverdue: false }],
   [{ code: "NotReady" }, silent, { status: "updating", isExcused: true }],
+  [{ code: "NotReady" }, { isLastSeenEstimated: true }, { status: "updating", isExcused: true }],
   [{ code: "NotReady", hasRelapsed: true, unhealthyMs: 400_000 }, silent, { failedMs: 201_000 }],
   [{ code: "WaitApplied" }, {}, { failedMs: 601_000, isOverdue: true }],
   [{ code: "WaitApplied" }, { backMs: 900_000 }, { status: "updating", isExcused: false }],

@@ -1,4 +1,4 @@
-import { offlineAfterMs, offlineMinMs, silentAfterMs } from "../../fleet/checkins.ts";
+import { offlineAfterMs, offlineMinMs, provenCheckinMs, silentAfterMs } from "../../fleet/checkins.ts";
 import type { ClusterRecord } from "../../fleet/record.ts";
 import { limits } from "../../limits.ts";
 import type { Alarm } from "../alarm.ts";
@@ -95,7 +95,7 @@ function hasApplyOrResourceError({ code, errorMs, isResourceError }: Health): bo
  */
 function mayHaveGoneOffline({ health, cluster, scope }: Deployed): boolean {
   const { code, hasRelapsed, brokenMs, isEstablished, outage } = health;
-  if ((code === "NotReady" && hasRelapsed) || (cluster?.lastSeenMs ?? 0) >= brokenMs) return false;
+  if ((code === "NotReady" && hasRelapsed) || provenCheckinMs(cluster) >= brokenMs) return false;
   const isOutage = code === "NotReady" && isEstablished && outage.isOn;
   return !isOutage || cluster === null || scope.maxOffline !== undefined || scope.mayBeOffline?.(cluster) === true;
 }

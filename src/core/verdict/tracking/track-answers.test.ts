@@ -22,3 +22,11 @@ test.each<[string, expected: string[], ...Look[]]>([
   expect(look([990, 100], true)).toBe("open");
   expect(looks.map((it) => look(it, false))).toEqual(expected);
 });
+
+test("a redeploy of the agent is no answer", () => {
+  const memory = newMemory();
+  memory.unanswered.set("u", 100_000);
+  const cluster = { lastSeenMs: 995_000, isLastSeenEstimated: true, checkinIntervalMs: 900_000 } as ClusterRecord;
+  const work = { uid: "u", cluster, isGiven: false, hasReported: false, workSinceMs: 990_000 };
+  expect(followAnswer(memory, work, 2_000_000).isOpen).toBe(true);
+});

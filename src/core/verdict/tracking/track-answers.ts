@@ -1,6 +1,6 @@
 import type { GitRepoView } from "../../fleet/inventory.ts";
 import type { ClusterRecord } from "../../fleet/record.ts";
-import { punctualMs } from "../../fleet/checkins.ts";
+import { provenCheckinMs, punctualMs } from "../../fleet/checkins.ts";
 import { type Broken, broken } from "../ready-rule/clause.ts";
 import { type RolloutMemory, noteProgress } from "./memory.ts";
 import { reasonCodes } from "../reasons/reason-codes.ts";
@@ -23,7 +23,7 @@ export function followAnswer(
   if (isGiven && !hasReported) unanswered.set(uid, cluster?.lastSeenMs ?? 0);
   const givenMs = unanswered.get(uid);
   if (givenMs === undefined) return { isOpen: false, isBack: false };
-  const hasCheckedIn = cluster !== null && cluster.lastSeenMs > givenMs;
+  const hasCheckedIn = cluster !== null && provenCheckinMs(cluster) > givenMs;
   const isBack = hasCheckedIn && cluster.lastSeenMs - givenMs > punctualMs(cluster);
   const mayBeBusy = isBack || (workSinceMs <= now && now < workSinceMs + agentWorkMs);
   const isOpen = !hasReported && (!hasCheckedIn || mayBeBusy);
@@ -62,7 +62,7 @@ export function newlyCheckedIn({ unanswered }: RolloutMemory, view: GitRepoView)
   const uids: string[] = [];
   unanswered.forEach((givenMs, uid) => {
     const deployment = view.bundleDeployments.get(uid);
-    if (deployment !== undefined && (view.clusterOf(deployment)?.lastSeenMs ?? 0) > givenMs) uids.push(uid);
+    if (deployment !== undefined && provenCheckinMs(view.clusterOf(deployment)) > givenMs) uids.push(uid);
   });
   return uids;
 }
