@@ -1,8 +1,7 @@
-import { formatDuration } from "../../core/fields/duration.ts";
-import { limits } from "../../core/limits.ts";
 import { usesIn } from "../../core/active-rules/preflight/uses.ts";
 import { type Install, readInstall } from "../../kubernetes/install/read-install.ts";
 import { type UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
+import { compareCheckins, intervalFindings, withInterval } from "./checkin-interval.ts";
 import { type Finding, notChecked, severities } from "./finding.ts";
 import { type GitHost, gitHostsOf } from "./git-hosts.ts";
 import { type NeededValues, neededValues } from "./helm-values.ts";
@@ -52,9 +51,10 @@ export async function examine({ reader, remedies, namespace, now, onProgress }: 
   ]);
   // The fleet may take longer to read than a Lease lasts.
   const leasesMs = now();
-  const checkinIntervalMs = ownIntervalMs ?? versions.fleet.checkinIntervalMs ?? limits.checkinIntervalDefaultMs;
   const ownNamespace = namespace || reader.client.namespace || "default";
-  const fleet = await readFleet(reader, { namespace: ownNamespace, checkinIntervalMs, hasOwnKinds, onProgress });
+  const read = await readFleet(reader, { namespace: ownNamespace, hasOwnKinds, onProgress });
+  const checkins = compareCheckins(read, { ownMs: ownIntervalMs, fleetMs: versions.fleet.checkinIntervalMs }, leasesMs);
+  const fleet = withInterval(read, checkins.expectedMs);
   const hasNotifications = fleet.notifications.length > 0;
   const running = await checkRunning({ reader, remedies, install: found, leases, hasOwnKinds, hasNotifications, now: leasesMs });
   const survey = surveyFleet(fleet, { install, namespace, now: now() });
@@ -64,9 +64,7 @@ export async function examine({ reader, remedies, namespace, now, onProgress }: 
     ...versions.findings,
     ...running.findings,
     ...(isInstalled && hasOwnKinds ? await installFindings({ survey, fleet, reader, remedies, install, running }) : []),
-    ...(isInstalled
-      ? intervalFindings({ ownMs: ownIntervalMs, fleetMs: versions.fleet.checkinIntervalMs }, { install, remedies })
-      : []),
+    ...intervalFindings(checkins, { install, remedies, fleetNamespace: versions.fleetNamespace }),
     ...productionByDefault(survey, remedies),
     ...(found === forbidden ? [notChecked("Signalman's settings, grants and permissions", "list Deployments")] : []),
     ...unreadFindings(fleet, namespace === "" ? ownNamespace : ""),
@@ -80,7 +78,7 @@ export async function examine({ reader, remedies, namespace, now, onProgress }: 
     troubles: hasRead(fleet, ofVerdicts) ? troublesOf(survey) : null,
     silentClusters: silentClustersOf(survey),
     gitHosts: gitHostsOf(gitRepos),
-    helmValues: isInstalled ? null : neededValues(gitRepos, versions.fleet.checkinIntervalMs),
+    helmValues: isInstalled ? null : neededValues(gitRepos, checkins.overdue.length === 0 ? checkins.fleetMs : null),
   };
 }
 
@@ -135,25 +133,6 @@ async function installFindings(sources: Installed): Promise<readonly Finding[]> 
     ...notificationFindings({ ...sources, objects: fleet.notifications, mayRun, isComplete, found: [...causes, ...stuck] }),
     ...stuck,
     ...(hasRules && hasRead(fleet, ofVerdicts) ? pagerFindings(survey, sources) : []),
-  ];
-}
-
-function intervalFindings(
-  { ownMs, fleetMs }: Record<"ownMs" | "fleetMs", number | null>,
-  { install, remedies }: Pick<Installed, "install" | "remedies">,
-): readonly Finding[] {
-  if (ownMs === null || fleetMs === null || ownMs === fleetMs) return [];
-  const interval = formatDuration(fleetMs);
-  const effect = ownMs > fleetMs ? "a dead cluster is heard late" : "a healthy cluster may be called silent";
-  const message = `Fleet's agents check in every ${interval}, but Signalman expects ${formatDuration(ownMs)}, so ${effect}. Set AGENT_CHECKIN_INTERVAL:`;
-  const setting = { values: { "env.AGENT_CHECKIN_INTERVAL": interval }, variable: `AGENT_CHECKIN_INTERVAL=${interval}` };
-  return [
-    {
-      severity: "warning",
-      code: "CheckinInterval",
-      message,
-      commands: install === null ? [] : [remedies.setting(install, setting)],
-    },
   ];
 }
 

@@ -194,7 +194,7 @@ const breakages: readonly (readonly [string, (stage: DoctorStage) => unknown, st
     "another check-in interval",
     (it) => it.fleetConfig("v0.16.1", "1m"),
     "warning CheckinInterval",
-    "a dead cluster is heard late",
+    "a dead cluster is reported late",
     "--set env.AGENT_CHECKIN_INTERVAL=1m",
   ],
 ];

@@ -27,7 +27,6 @@ export interface ReadFleet {
 interface Reading {
   /** Where a kind is listed if the user may not list it in all namespaces. */
   readonly namespace: string;
-  readonly checkinIntervalMs: number;
   /** False if the cluster lacks Signalman's CRDs. */
   readonly hasOwnKinds: boolean;
   /** Gets the number of objects that were read, after each `progressEvery` of them. */
@@ -41,10 +40,7 @@ const progressEvery = 5_000;
 const elsewhere: ReadonlySet<ReadKind> = new Set(["BundleDeployment", "ClusterNotification"]);
 
 /** Reads each kind once. Fleet's objects are reduced to records as they arrive. Throws KubernetesError, but not for a refusal. */
-export async function readFleet(
-  reader: UserReader,
-  { namespace, checkinIntervalMs, hasOwnKinds, onProgress }: Reading,
-): Promise<ReadFleet> {
+export async function readFleet(reader: UserReader, { namespace, hasOwnKinds, onProgress }: Reading): Promise<ReadFleet> {
   const read = { records: [] as FleetRecord[], notifications: [] as RawObject[], deliveries: [] as DeliveryDocument[] };
   const unread = new Set<ReadKind>();
   let [count, isNarrowed] = [0, false];
@@ -65,7 +61,7 @@ export async function readFleet(
     ({ kind, resource }) =>
       () =>
         list(kind, resource, (object) => {
-          const record = project(object, { kind, checkinIntervalMs, secretValueUsers });
+          const record = project(object, { kind, secretValueUsers });
           if (record !== null) read.records.push(record);
         }),
   );

@@ -21,6 +21,8 @@ export interface Versions {
   readonly kubernetes: Version;
   /** `checkinIntervalMs` is null if it is not known. */
   readonly fleet: Version & { readonly checkinIntervalMs: number | null };
+  /** Where Fleet's controller runs; "" if that is not known. */
+  readonly fleetNamespace: string;
   readonly findings: readonly Finding[];
 }
 
@@ -34,7 +36,7 @@ export async function readVersions(reader: UserReader): Promise<Versions> {
   if (config === forbidden || config === null) {
     const unread = notChecked("Fleet's version and check-in interval", `get the ConfigMap ${fleetConfig.name} of Fleet`);
     const fleet = { version: null, isSupported: null, checkinIntervalMs: null };
-    return { kubernetes, fleet, findings: [...ofKubernetes, ...(config === null ? [] : [unread])] };
+    return { kubernetes, fleet, fleetNamespace: "", findings: [...ofKubernetes, ...(config === null ? [] : [unread])] };
   }
   const [, tag = null, major, minor] = /:(v?(\d+)\.(\d+)\.[\w.+-]+)(?:@.*)?$/.exec(config.agentImage) ?? [];
   const ofFleet = tag === null ? [] : fleetFindings(tag, major === "0" ? Number(minor) : Infinity);
@@ -43,7 +45,7 @@ export async function readVersions(reader: UserReader): Promise<Versions> {
     isSupported: tag === null ? null : ofFleet.length === 0,
     checkinIntervalMs: config.checkinIntervalMs,
   };
-  return { kubernetes, fleet, findings: [...ofKubernetes, ...ofFleet] };
+  return { kubernetes, fleet, fleetNamespace: config.namespace, findings: [...ofKubernetes, ...ofFleet] };
 }
 
 function fleetFindings(version: string, minor: number): readonly Finding[] {
@@ -59,7 +61,7 @@ function unsupported(severity: Finding["severity"], message: string): Finding {
 
 async function readFleetConfig(
   reader: UserReader,
-): Promise<OrForbidden<{ agentImage: string; checkinIntervalMs: number } | null>> {
+): Promise<OrForbidden<{ namespace: string; agentImage: string; checkinIntervalMs: number } | null>> {
   const { name, namespaces } = fleetConfig;
   const found = await Promise.all(namespaces.map((namespace) => reader.get(resources.configMaps, { namespace, name })));
   const configMap = found.find((it) => it !== null && it !== forbidden);
@@ -67,6 +69,7 @@ async function readFleetConfig(
   const text = objectOf(objectOf(configMap)["data"])["config"];
   const { agentImage, agentCheckinInterval } = objectOf(typeof text === "string" ? parseJson(text) : null);
   return {
+    namespace: namespaces[found.indexOf(configMap)] ?? "",
     agentImage: nameOf(agentImage),
     checkinIntervalMs: durationMsOf(agentCheckinInterval) || limits.checkinIntervalDefaultMs,
   };

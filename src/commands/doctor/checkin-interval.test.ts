@@ -1,0 +1,51 @@
+import { expect, test } from "vitest";
+import { useDoctorStage, withInstall } from "../../../test/support/samples/doctor-stage.ts";
+import type { FleetRecord } from "../../core/fleet/record.ts";
+import { compareCheckins, intervalFindings } from "./checkin-interval.ts";
+import type { ReadFleet } from "./read-fleet.ts";
+import { Remedies } from "./remedies.ts";
+
+const start = useDoctorStage();
+const restart = "kubectl rollout restart deployment/fleet-controller --namespace cattle-fleet-system";
+
+test.each<[own: number | null, fleet: number | null, ages: number[], advice: string, expected: number]>([
+  [15, 1, [0, 1, 0], "Set", 15],
+  [15, 1, [0, 1, 200], "Set", 15],
+  [15, 1, [0, 1, 8], "restart", 15],
+  [1, 1, [3, 8, 13], "restart", 1],
+  [1, 1, [0, 1, 8], "", 1],
+  [1, 15, [3, 8, 13], "Set", 1],
+  [30, 15, [3, 25], "restart", 30],
+  [null, 1, [3, 8, 0], "restart", 15],
+  [null, 1, [0, 0, 8], "restart", 1],
+  [null, 1, [0, 0, 0], "", 1],
+  [null, null, [3, 8, 13], "", 15],
+])("in minutes: Signalman has %s, Fleet %s, and the check-ins are %j old", (own, fleet, ages, advice, expected) => {
+  const now = Date.UTC(2027, 0, 4);
+  const records = ages.map((age) => ({ kind: "Cluster", displayName: `c${age}`, lastSeenMs: now - age * 60_000 }) as FleetRecord);
+  const intervals = { ownMs: own && own * 60_000, fleetMs: fleet && fleet * 60_000 };
+  const checkins = compareCheckins({ records } as unknown as ReadFleet, intervals, now);
+  const remedies = new Remedies({ kubeconfig: "", kubeContext: "" }, {});
+  const findings = intervalFindings(checkins, { install: null, remedies, fleetNamespace: "fleet-system" });
+  expect(findings.map((it) => /Set|restart/.exec(it.message)?.[0]).join()).toBe(advice);
+  expect(checkins.expectedMs).toBe(expected * 60_000);
+});
+
+test.each([false, true])("agents that keep the former interval need a restart of Fleet (installed: %s)", async (isInstalled) => {
+  const stage = isInstalled ? await withInstall(await start()) : await start("signalman.dev");
+  stage.fleetConfig("v0.16.1", "1m");
+  for (const name of ["east", "west"]) stage.cluster(name, { env: "prod" }, new Date(Date.now() - 360_000).toISOString());
+  const { stdout } = await stage.doctor();
+  expect(stdout).toContain(restart);
+  expect(stdout).not.toMatch(/AGENT_CHECKIN_INTERVAL|silent/);
+});
+
+test("a cluster whose redeployed agent never started is silent", async () => {
+  const stage = await start("signalman.dev");
+  const conditions = [{ type: "Imported", status: "True", lastUpdateTime: "2026-01-04T13:00:56Z" }];
+  const put = (name: string, summary: object) =>
+    stage.put({ kind: "Cluster", metadata: { namespace: "fleet-default", name }, status: { conditions, summary } });
+  put("east", { desiredReady: 2, ready: 2 });
+  put("new", { desiredReady: 1, waitApplied: 1 });
+  expect((await stage.doctor()).stdout).toMatch(/^Clusters silent since 13:00 UTC on 04 Jan: east$/m);
+});

@@ -1,0 +1,63 @@
+import { formatDuration } from "../../core/fields/duration.ts";
+import { provenCheckinMs, punctualMs } from "../../core/fleet/checkins.ts";
+import { limits } from "../../core/limits.ts";
+import { listNames } from "../../core/message/sentences/names.ts";
+import type { Install } from "../../kubernetes/install/read-install.ts";
+import type { Finding } from "./finding.ts";
+import type { ReadFleet } from "./read-fleet.ts";
+import type { Remedies } from "./remedies.ts";
+
+// Agents keep their former interval until Fleet's controller restarts, so its ConfigMap is compared with their check-ins.
+
+/** Signalman's interval, and the one in Fleet's ConfigMap. Each is null if it is not known. */
+type Intervals = Readonly<Record<"ownMs" | "fleetMs", number | null>>;
+
+export interface Checkins extends Intervals {
+  /** The clusters whose last check-in is too old for the ConfigMap's interval, but not for the former one. */
+  readonly overdue: readonly string[];
+  /** True if at least half of the running agents are overdue. Fewer may just have gone down. */
+  readonly isContradicted: boolean;
+  /** The interval by which `doctor` calls a cluster silent. */
+  readonly expectedMs: number;
+}
+
+export function compareCheckins({ records }: ReadFleet, { ownMs, fleetMs }: Intervals, now: number): Checkins {
+  const defaultMs = limits.checkinIntervalDefaultMs;
+  const findPunctual = (checkinIntervalMs: number) =>
+    records.filter((it) => it.kind === "Cluster").filter((it) => now - provenCheckinMs(it) <= punctualMs({ checkinIntervalMs }));
+  const running = findPunctual(Math.max(ownMs ?? 0, defaultMs));
+  const punctual = new Set(findPunctual(fleetMs ?? Infinity));
+  const overdue = running.filter((it) => !punctual.has(it)).map((it) => it.displayName);
+  const isContradicted = overdue.length > 0 && 2 * overdue.length >= running.length;
+  return { ownMs, fleetMs, overdue, isContradicted, expectedMs: ownMs ?? (isContradicted ? null : fleetMs) ?? defaultMs };
+}
+
+export function withInterval(fleet: ReadFleet, checkinIntervalMs: number): ReadFleet {
+  return { ...fleet, records: fleet.records.map((it) => (it.kind === "Cluster" ? { ...it, checkinIntervalMs } : it)) };
+}
+
+interface Installation {
+  readonly install: Install | null;
+  readonly remedies: Remedies;
+  readonly fleetNamespace: string;
+}
+
+export function intervalFindings(checkins: Checkins, { install, remedies, fleetNamespace }: Installation): readonly Finding[] {
+  const { ownMs, fleetMs, overdue, isContradicted } = checkins;
+  if (fleetMs === null) return [];
+  const interval = formatDuration(fleetMs);
+  const warn = (message: string, commands: readonly string[]): readonly Finding[] => [
+    { severity: "warning", code: "CheckinInterval", message, commands },
+  ];
+  // A single agent with the former interval would page again and again, so it rules out the advice of a shorter one.
+  if (isContradicted || (overdue.length > 0 && ownMs !== fleetMs)) {
+    const names = listNames(overdue.toSorted(), overdue.length);
+    const message = `Fleet's agentCheckinInterval is ${interval}, but the last check-in of ${names} is older. An agent keeps its former interval until Fleet's controller restarts. Unless these clusters are down, restart it, and run doctor again:`;
+    return warn(message, [remedies.kubectl(`rollout restart deployment/fleet-controller --namespace ${fleetNamespace}`)]);
+  }
+  if (ownMs === null || ownMs === fleetMs) return [];
+  const effect = ownMs > fleetMs ? "a dead cluster is reported late" : "a healthy cluster may be called silent";
+  const message = `Fleet's agents check in every ${interval}, but Signalman expects ${formatDuration(ownMs)}, so ${effect}. Set AGENT_CHECKIN_INTERVAL:`;
+  const setting = { values: { "env.AGENT_CHECKIN_INTERVAL": interval }, variable: `AGENT_CHECKIN_INTERVAL=${interval}` };
+  return warn(message, install === null ? [] : [remedies.setting(install, setting)]);
+}
