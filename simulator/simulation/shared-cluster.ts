@@ -79,12 +79,14 @@ export class SharedCluster {
     return { fleet, objects };
   }
 
-  /** With the namespace "", a ClusterNotification. */
-  notify({ namespace, name }: { namespace: string; name: string }, spec: object): void {
+  /** With the namespace "", a ClusterNotification. `saved` is the spec that an earlier process has left in its status. */
+  notify({ namespace, name }: { namespace: string; name: string }, spec: object, saved?: object): void {
     const kind = namespace === "" ? "ClusterNotification" : "Notification";
     const identity = { name, ...(namespace !== "" && { namespace }) };
-    const metadata = { ...identity, uid: `${namespace}/${name}`, generation: 1, creationTimestamp: "2026-01-01T00:00:00Z" };
-    this.engine.feed({ kind: "notification", change: { kind: "put", object: { apiVersion, kind, metadata, spec } } });
+    const uid = `${namespace}/${name}`;
+    const metadata = { ...identity, uid, generation: saved ? 2 : 1, creationTimestamp: "2026-01-01T00:00:00Z" };
+    const status = saved && { lastValid: { uid, generation: 1, spec: JSON.stringify(saved) } };
+    this.engine.feed({ kind: "notification", change: { kind: "put", object: { apiVersion, kind, metadata, spec, status } } });
   }
 
   /** Acts this long after the start. */
@@ -150,9 +152,9 @@ export class SharedCluster {
   #take(effect: CoreEffect): void {
     if (effect.kind === "note" && effect.note.kind === "defect") this.#note(platformNamespace, "defect", effect.note.reason);
     if (effect.kind !== "report") return;
-    const { notification, problems, isRefused, failing } = effect.report;
+    const { notification, problems, isRefused, lastValid, failing } = effect.report;
     const { kind, namespace, name } = notification;
-    this.#show(namespace || platformNamespace, `Ready of ${kind} ${name}`, { problems, isRefused });
+    this.#show(namespace || platformNamespace, `Ready of ${kind} ${name}`, { problems, isRefused, lastValid });
     this.#show(namespace || platformNamespace, `Delivering of ${kind} ${name}`, failing);
   }
 

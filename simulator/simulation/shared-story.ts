@@ -44,6 +44,10 @@ export interface Tenant {
   /** What it gets for a request that it has shaped. */
   readonly answer: 204 | 429 | 500 | "none";
   readonly grants: readonly RepositoryGrant[];
+  /** True if its overrides are invalid by now, so that only their statuses have the valid specs. */
+  readonly isEditedBadly?: boolean;
+  /** The spec of a further override, which has no status yet. */
+  readonly newOverride?: object;
 }
 
 /** The seed chooses the field that the tenant sets: each once in `specFields.length` seeds in a row. */
@@ -59,6 +63,7 @@ export function drawTenant(seed: number): Tenant {
     answer: dice.pick([204, 429, 429, 500, "none"] as const),
     grants: [],
     layout: dice.pick(Object.keys(layouts) as (keyof typeof layouts)[]),
+    isEditedBadly: dice.chance(0.3),
   };
 }
 
@@ -128,7 +133,11 @@ function addTenant(cluster: SharedCluster, { tenant, word }: { tenant: Tenant; w
   };
   const { fleet, objects } = cluster.addFleet(namespace, tenant.canClone ? git : { head: refuse, tree: () => null });
   const overrides: Record<string, object> = layouts[tenant.layout ?? "sameName"](tenant.spec);
-  for (const [name, spec] of Object.entries(overrides)) cluster.notify({ namespace, name }, spec);
+  // Each spec is given as saved. As a new one it would be rejected if it leaves a destination incomplete, and would test nothing.
+  for (const [name, spec] of Object.entries(overrides))
+    cluster.notify({ namespace, name }, tenant.isEditedBadly === true ? { timing: { settle: "soon" } } : spec, spec);
+  if (tenant.newOverride !== undefined)
+    cluster.notify({ namespace, name: "new" }, { ...overriding, ...both, ...tenant.newOverride });
   cluster.notify({ namespace, name: "log" }, tenantLog);
   fleet.addCluster({ namespace, name: "t1" });
   const common = { namespace, repo: tenant.repo, pollingIntervalMs };

@@ -53,6 +53,34 @@ describe.each(Object.keys(layouts) as (keyof typeof layouts)[])("a tenant that c
   });
 });
 
+async function requestsOf(tenant: Tenant): Promise<readonly Output[]> {
+  return (await playShared({ word: "amber", tenant })).outputs.filter(({ place }) => /^(webhook|git host)/.test(place));
+}
+
+test.each([{ when: "prodution" }, { webhook: { format: "template" } }])(
+  "a new override that is invalid changes no request: %j",
+  async (fields) => {
+    const tenant = { ...plain, newOverride: { destinations: [{ name: "chat", ...fields }] } };
+    expect(await crossings(tenant)).toEqual({ changed: [], learnt: [] });
+    expect(await requestsOf(tenant)).toEqual(await requestsOf(plain));
+  },
+);
+
+describe("a tenant's saved spec has the rights that the same spec has today", () => {
+  const url = "https://tenant.example.com";
+  const foreignSecret = { bearer: { secretRef: { namespace: "signalman", name: "token", key: "value" } } };
+
+  test.each([
+    ["another URL for the platform's token", { name: "chat", webhook: { url } }],
+    ["a status, after its grant was withdrawn", { name: "own", github: { commitStatus: { context: "own" } } }],
+    ["a Secret of another namespace", { name: "own", webhook: { url, auth: foreignSecret } }],
+  ])("%s", async (_, destination) => {
+    const tenant = { ...plain, spec: { destinations: [destination] } };
+    expect(await crossings({ ...tenant, isEditedBadly: true })).toEqual({ changed: [], learnt: [] });
+    expect(await requestsOf({ ...tenant, isEditedBadly: true })).toEqual(await requestsOf(tenant));
+  });
+});
+
 test("a tenant that names a Notification of the platform's namespace overrides only its own of that name", async () => {
   const spec = { overrides: "log", destinations: [{ name: "log", suspend: true }] };
   expect(await crossings({ ...plain, layout: "ownName", spec })).toEqual({ changed: [], learnt: [] });
