@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
+import type { NotificationStatus } from "../../src/kubernetes/notification-status.ts";
 import { fleetYaml } from "../repository/deploy/fleet-yaml.ts";
 import { markedYaml } from "../repository/docs/markdown.ts";
 import { until } from "../e2e/until.ts";
-import { apply, rolledOut, shell, workspace } from "./cluster.ts";
+import { apply, get, rolledOut, shell, workspace } from "./cluster.ts";
 import { Reader } from "./reader.ts";
 import { Stage } from "./stage.ts";
 
@@ -15,18 +16,33 @@ beforeAll(async () => {
 });
 afterAll(async () => stage?.stop());
 
-/** Runs Helm as Fleet's agent does: a dry run first, and always with all values. Only PagerDuty's address is added. */
-async function deploy(values: object, flags = ""): Promise<void> {
+/** The values of the last deployment that succeeded. */
+let applied = "";
+
+/**
+ * Runs Helm as Fleet's agent does: a dry run first, always with all values, and again after an error.
+ * It skips the values that it has last applied. Only PagerDuty's address is added.
+ */
+async function deploy(values: object): Promise<void> {
+  const input = JSON.stringify(values);
   const pager = `--set 'notifications[1].spec.destinations[0].webhook.url=${stage.receiverUrl}/pagerduty'`;
-  const release = `${helm.releaseName} deploy/chart --namespace=${defaultNamespace} --wait --timeout=${helm.timeoutSeconds}s`;
-  for (const dryRun of ["server", "none"]) {
-    await shell(`helm upgrade --install ${release} --dry-run=${dryRun} --values=- ${pager} ${flags}`, {
-      input: JSON.stringify(values),
-    });
+  const wait = helm.timeoutSeconds === undefined ? "" : `--wait --timeout=${helm.timeoutSeconds}s`;
+  const release = `${helm.releaseName} deploy/chart --namespace=${defaultNamespace} ${wait} --take-ownership`;
+  for (let tries = 1; applied !== input; tries += 1) {
+    try {
+      for (const dryRun of ["server", "none"])
+        await shell(`helm upgrade --install ${release} --dry-run=${dryRun} --values=- ${pager}`, { input });
+      applied = input;
+    } catch (error) {
+      // The first install may come to the Notifications before their CRDs are served.
+      if (tries === 3 || !String(error).includes("no matches for kind")) throw error;
+    }
   }
   await shell(rolledOut);
 }
 
+const pagerName = `notification/pagerduty --namespace=${workspace}`;
+const message = 'Deployment.apps "web" is invalid: spec.selector: field is immutable';
 const pages = () => stage.hooks("pagerduty").map(({ body }) => JSON.parse(body) as unknown);
 const inSlack = (text: string) => stage.hooks("slack").filter(({ body }) => body.includes(text));
 
@@ -50,7 +66,6 @@ test("a failure gets a status, a message in Slack and a page", async () => {
   stage.github.install("acme/shop");
   stage.fleet.addGitRepo("shop");
   await until("the status is green", () => stage.status("shop", first).startsWith("success"));
-  const message = 'Deployment.apps "web" is invalid: spec.selector: field is immutable';
   const broken = await stage.fleet.commit("shop", { kind: "applyFails", message });
   await until("the status is red", () => stage.status("shop", broken).startsWith("failure"));
   await until("Slack has the cause", () => inSlack("field is immutable").length > 0);
@@ -63,7 +78,7 @@ test("an upgrade with new Pods adds a webhook, repeats nothing, and the open ale
     metadata: { name: "own", namespace: workspace },
     spec: { destinations: [{ name: "own", events: ["GitRepoReady"], webhook }] },
   };
-  await deploy({ ...helm.values, logLevel: "debug", notifications: [...helm.values.notifications, own] }, "--take-ownership");
+  await deploy({ ...helm.values, logLevel: "debug", notifications: [...helm.values.notifications, own] });
 
   const sha = await stage.fleet.commit("shop");
   stage.fleet.pullRequest("shop", { number: 1, sha });
@@ -75,4 +90,28 @@ test("an upgrade with new Pods adds a webhook, repeats nothing, and the open ale
   expect(pages()).toMatchObject(["trigger", "resolve"].map((it) => ({ routing_key: "key", event_action: it })));
   expect(stage.hooks("own").map(({ body }) => JSON.parse(body) as unknown)).toEqual([{ ready: "shop" }]);
   expect(inSlack("field is immutable")).toHaveLength(1);
+});
+
+test("after a typo in the pager and a restart, an outage pages and is resolved, and a revert repairs the pager", async () => {
+  const before = JSON.parse(applied) as object;
+  await deploy(JSON.parse(applied.replace('"when":"production"', '"when":"prodution"')) as object);
+  await shell(`kubectl wait ${pagerName} --for=condition=Ready=false`);
+  const statusOfPager = async () => (await get<{ status: NotificationStatus }>(pagerName)).status;
+  const { lastValid, conditions, lastSentTime = "" } = await statusOfPager();
+  expect(conditions[0]?.message).toMatch(new RegExp(`^Generation ${lastValid?.generation} stays in effect.*"prodution"`));
+  // The API server drops a status that comes with the object, which is all that an editor may write.
+  await shell(`kubectl patch ${pagerName} --type=merge --patch='{"status": {"lastValid": {"spec": "{}"}}}'`);
+  expect((await statusOfPager()).lastValid).toEqual(lastValid);
+
+  await shell(`kubectl delete pods --all --namespace=${defaultNamespace} && ${rolledOut}`);
+  await stage.fleet.commit("shop", { kind: "applyFails", message });
+  await until("somebody is paged", () => pages().length > 2);
+  await stage.fleet.commit("shop");
+  await until("the alert is resolved", () => pages().length > 3);
+  expect(pages().slice(2)).toMatchObject([{ event_action: "trigger" }, { event_action: "resolve" }]);
+  await until("the status has the time", async () => ((await statusOfPager()).lastSentTime ?? "") > lastSentTime);
+
+  await deploy(before);
+  await shell(`kubectl wait ${pagerName} --for=condition=Ready`);
+  expect(pages()).toHaveLength(4);
 });

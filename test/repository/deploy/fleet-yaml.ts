@@ -6,7 +6,7 @@ interface FleetYaml {
   readonly helm: {
     readonly releaseName: string;
     readonly chart: string;
-    readonly timeoutSeconds: number;
+    readonly timeoutSeconds?: number;
     readonly values: { readonly notifications: readonly object[] };
   };
 }

@@ -52,7 +52,8 @@ test("fleet.yaml: Helm renders the chart with the example's settings, and its No
   const { defaultNamespace, helm: options } = fleetYaml;
   // Fleet's address of a folder in a repository: the part behind the second `//`.
   expect(options.chart).toMatch(/\/\/deploy\/chart\?ref=/);
-  expect(options.timeoutSeconds).toBeGreaterThan(0);
+  // After a wait that has timed out, Fleet takes a revert for what is installed already.
+  expect(options.timeoutSeconds).toBeUndefined();
   const path = valuesFile("fleet-values.yaml", stringify(options.values));
   const objects = render({ valuesFile: path, release: options.releaseName, namespace: defaultNamespace });
   expect(podsOf(objects).containers[0].image).toMatch(/^registry\.example\.com\/signalman:/);
