@@ -28,6 +28,11 @@ import type { NotificationReport } from "../../../src/core/state/core-effect.ts"
 /** Longer than a poll, the grace period of an error and the settle time together. */
 const restMs = 300_000;
 
+interface StoredNotification {
+  readonly metadata: { readonly uid: string; readonly creationTimestamp: string };
+  status?: object;
+}
+
 /**
  * Signalman's engine with its default timings, and its real clients for git hosts, which speak HTTP to the host on loopback. The
  * clock stands still while a request or git runs.
@@ -50,6 +55,8 @@ export class VirtualStage {
   front = (_request: { readonly url: URL; readonly body: string }, pass: () => Promise<Response>) => pass();
   /** Stands between Signalman and the receiver. `take` carries the request out. */
   receiver = (_request: HttpRequest, take: () => HttpResponse) => take();
+  /** The value of a webhook's Secret. Without it, each Secret has the host's token. */
+  readSecret: ((reference: { readonly name: string }) => string) | undefined;
   /** Changes the Deliveries that a process loads at its start. */
   loaded = (documents: readonly DeliveryDocument[]) => documents;
   /** Turns the gauge of failing apps on, from the next `restart`. */
@@ -63,7 +70,9 @@ export class VirtualStage {
   readonly #watch: SimulatedWatch;
   readonly #store = new MemoryDeliveryStore();
   /** The last version of each, as the API server has it. */
-  readonly #notifications = new Map<string, object>();
+  readonly #notifications = new Map<string, StoredNotification>();
+  /** A Notification that is created again has another uid. */
+  readonly #deleted: string[] = [];
   #generation = 0;
   readonly #abort = new AbortController();
   readonly #defects: string[] = [];
@@ -132,26 +141,46 @@ export class VirtualStage {
 
   /** With the namespace "", a ClusterNotification. */
   async notify(name: string, spec: object, inNamespace = namespace): Promise<void> {
-    const generation = (this.#generation += 1);
-    const metadata = {
-      name,
-      ...(inNamespace !== "" && { namespace: inNamespace }),
-      uid: name,
-      generation,
-      creationTimestamp: new Date(this.#clock.now()).toISOString(),
-    };
-    const kind = inNamespace === "" ? "ClusterNotification" : "Notification";
-    const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec };
-    this.#notifications.set(`${inNamespace}/${name}`, object);
-    this.#engine.feed({ kind: "notification", change: { kind: "put", object } });
+    this.applyNotification(name, spec, inNamespace);
     await this.pass(restMs);
   }
 
+  /** Like `notify`, but no time passes. */
+  applyNotification(name: string, spec: object, inNamespace = namespace): void {
+    const generation = (this.#generation += 1);
+    const former = this.#notifications.get(`${inNamespace}/${name}`);
+    const metadata = {
+      name,
+      ...(inNamespace !== "" && { namespace: inNamespace }),
+      uid: former?.metadata.uid ?? `${name}${"+".repeat(this.#deleted.filter((it) => it === name).length)}`,
+      generation,
+      creationTimestamp: former?.metadata.creationTimestamp ?? new Date(this.#clock.now()).toISOString(),
+    };
+    const kind = inNamespace === "" ? "ClusterNotification" : "Notification";
+    const object = {
+      apiVersion: "signalman.dev/v1alpha1",
+      kind,
+      metadata,
+      spec,
+      ...(former?.status && { status: former.status }),
+    };
+    this.#notifications.set(`${inNamespace}/${name}`, object);
+    this.#engine.feed({ kind: "notification", change: { kind: "put", object } });
+  }
+
   async deleteNotification(name: string): Promise<void> {
-    this.#notifications.delete(`${namespace}/${name}`);
-    const notification = { kind: "Notification", namespace, name, uid: name } as const;
-    this.#engine.feed({ kind: "notification", change: { kind: "remove", notification } });
+    this.removeNotification(name);
     await this.pass(restMs);
+  }
+
+  /** Like `deleteNotification`, but no time passes. */
+  removeNotification(name: string, inNamespace = namespace): void {
+    const uid = this.#notifications.get(`${inNamespace}/${name}`)?.metadata.uid ?? name;
+    this.#notifications.delete(`${inNamespace}/${name}`);
+    this.#deleted.push(name);
+    const kind = inNamespace === "" ? "ClusterNotification" : "Notification";
+    const notification = { kind, namespace: inNamespace, name, uid } as const;
+    this.#engine.feed({ kind: "notification", change: { kind: "remove", notification } });
   }
 
   async pass(ms: number): Promise<void> {
@@ -207,6 +236,14 @@ export class VirtualStage {
     engine.feed({ kind: "watched", span: { fromMs: clock.now(), untilMs: Infinity } });
   }
 
+  /** A process that starts reads the last valid spec from the status. */
+  #saveReport(report: NotificationReport): void {
+    const { notification, uid, lastValid } = report;
+    this.reports.set(notification.name, report);
+    const stored = this.#notifications.get(`${notification.namespace}/${notification.name}`);
+    if (stored?.metadata.uid === uid && lastValid !== undefined) stored.status = { lastValid };
+  }
+
   #actor({ token, apiUrl }: TeamHost): Actor {
     const clock = this.#clock;
     const counted: typeof fetch = (input, init) => {
@@ -235,7 +272,7 @@ export class VirtualStage {
       io: ({ rule }) => ({
         host: hostOf(rule.account),
         http,
-        secret,
+        secret: async (reference) => this.readSecret?.(reference) ?? token,
         histories: this.histories.store,
         inSlot: (slot, work) => slots.inSlot(slot, work),
       }),
@@ -243,7 +280,7 @@ export class VirtualStage {
       slots,
       instance: { name: "", cluster: "judged", shard: "" },
       note: (effect) => {
-        if (effect.kind === "report") this.reports.set(effect.report.notification.name, effect.report);
+        if (effect.kind === "report") this.#saveReport(effect.report);
         if (effect.kind === "note" && effect.note.kind === "defect") this.#defects.push(effect.note.reason);
       },
       signal: this.#abort.signal,
