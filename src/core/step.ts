@@ -31,6 +31,7 @@ import { decideTouched } from "./reconcile/decide-touched.ts";
 import {
   type NotificationChange,
   changeNotification,
+  completeNotifications,
   noteDelivered,
   noteWorkspace,
   reportDueMs,
@@ -136,8 +137,7 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       state.isSynced = true;
       state.seesHelmOps &&= input.seesHelmOps ?? true;
       state.clusterWatch.syncedMs = now;
-      touchClusters(state);
-      state.checksAllForOrphans = true;
+      completeNotifications(state, now);
       return [];
     case "sent":
       return takeSent(state, input, now);

@@ -233,7 +233,8 @@ describe("the last valid spec", () => {
     const message = expect.stringMatching(/^Generation 3 stays in effect. spec.destinations/);
     expect(condition("Ready")).toMatchObject({ status: "False", reason: "UnknownField", message });
     expect(condition("Delivering")).toMatchObject({ status: "True" });
-    await writer.write({ ...edited, fallback: { problems: bad.problems } }, signal);
+    await writer.write({ ...edited, problems: [...bad.problems, ...bad.problems], fallback: { problems: bad.problems } }, signal);
+    expect(condition("Ready")).toMatchObject({ message: expect.stringMatching(/^.*\n.*$/) });
     expect(condition("Delivering")).toMatchObject({ status: "False", reason: "Invalid" });
   });
 

@@ -199,7 +199,8 @@ function condition(
 function ready({ problems, warnings = [], isRefused, fallback, lastValid }: NotificationReport): ConditionState {
   const found = [...problems, ...warnings];
   const opening = isRefused || fallback !== undefined ? `${describeFallback(lastValid?.generation)} ` : "";
-  const message = opening + found.map((it) => oneLine(formatProblem(it))).join("\n");
+  // The rejected spec and the one in effect may have the same problem.
+  const message = opening + [...new Set(found.map((it) => oneLine(formatProblem(it))))].join("\n");
   return { type: "Ready", status: problems.length === 0 ? "True" : "False", reason: found[0]?.code ?? "Valid", message };
 }
 

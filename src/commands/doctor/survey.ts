@@ -1,3 +1,4 @@
+import { completeNotifications } from "../../core/active-rules/notifications.ts";
 import { type AppsOn, appsOn } from "../../core/app/apps-on.ts";
 import type { GitRepoView } from "../../core/fleet/inventory.ts";
 import type { BundleDeploymentRecord, GitRepoRecord } from "../../core/fleet/record.ts";
@@ -63,6 +64,7 @@ export function survey(
     ...records.map((record): CoreInput => ({ kind: "fleet", change: { kind: "put", record } })),
   ];
   step(state, inputs, now);
+  completeNotifications(state, now);
   const isShown = (it: string) => namespace === "" || it === namespace;
   const shown = [...state.inventory.gitRepos()].filter((it) => isShown(it.namespace) && !it.deleting);
   const sorted = shown.sort((one, other) => (fullNameOf(one) < fullNameOf(other) ? -1 : 1));

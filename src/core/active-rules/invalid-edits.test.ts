@@ -139,8 +139,8 @@ test("a spec with an incomplete destination sends the others, until an edit brea
   const incomplete = { name: "later", webhook: { format: "event" } };
   const edits = new Edits({ a: { destinations: [pager("old"), incomplete] } });
   expect(countInvalid(edits.player.state).get("validParts")).toBe(1);
-  edits.apply("a", { destinations: [pager("new"), incomplete] }).expectReceivers("new");
-  edits.apply("a", { destinations: [{ ...incomplete, name: "pager" }, incomplete] }).expectReceivers("new");
+  edits.apply("a", { destinations: [incomplete, pager("new")] }).expectReceivers("new");
+  edits.apply("a", { destinations: [{ ...incomplete, name: "pager" }] }).expectReceivers("new");
 });
 
 describe("in an invalid spec", () => {

@@ -41,13 +41,23 @@ export function changeNotification(state: CoreState, change: NotificationChange,
   const identity = change.kind === "put" ? put(known, change.object) : change.notification;
   if (identity === null) return;
   if (change.kind === "remove") known.delete(keyOf(identity));
-  for (const it of chooseSpecs([...known.values()])) known.set(keyOf(it.identity), it);
-  const valid = resolveAgain(state);
+  const valid = chooseAndResolve(state, { isComplete: state.isSynced });
   const changed = known.get(keyOf(identity))?.notification ?? null;
   followAccounts(state, { valid, changed }, now);
   state.delivery.undecided.clear();
   const family = { ...identity, name: changed === null ? identity.name : familyNameOf(changed) };
   unpark(state.delivery, (stream) => isReportedBy(stream, family) || isMadeOf(stream, identity), now);
+}
+
+/** Call it when all Notifications are read. Only then can an edit be checked against the other levels. */
+export function completeNotifications(state: CoreState, now: number): void {
+  followAccounts(state, { valid: chooseAndResolve(state, { isComplete: true }), changed: null }, now);
+}
+
+function chooseAndResolve(state: CoreState, options: { isComplete: boolean }): readonly Notification[] {
+  const { known } = state.notifications;
+  for (const it of chooseSpecs([...known.values()], options)) known.set(keyOf(it.identity), it);
+  return resolveAgain(state);
 }
 
 /** Notes a namespace that has a Cluster or a GitRepo. Status contexts that name the namespace are then reserved for it. */

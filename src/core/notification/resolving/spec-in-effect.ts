@@ -6,6 +6,7 @@ import type { NotificationIdentity, Problem } from "../rule.ts";
 import type { InvalidNotification, Notification } from "../schema/notification.ts";
 import { parseNotification } from "../schema/parse-notification.ts";
 import { placedDestinations } from "../schema/placed-destinations.ts";
+import { valueAt } from "../schema/problem.ts";
 import { readSelection, readStages } from "../schema/read-stages.ts";
 import { suspendingOverride, withSuspensions } from "./suspensions.ts";
 
@@ -88,14 +89,17 @@ function parseSaved(object: unknown, saved: SavedSpec): Version | null {
   return parsed.kind === "valid" ? { notification: { ...parsed.notification, generation: saved.generation }, saved } : null;
 }
 
-/** Chooses the spec in effect for each Notification. */
-export function chooseSpecs<Read extends Candidates>(all: readonly Read[]): readonly (Read & InEffect)[] {
+/** Chooses the spec in effect for each Notification. Levels are merged only if `isComplete`, because a default may be missing. */
+export function chooseSpecs<Read extends Candidates>(
+  all: readonly Read[],
+  { isComplete = true } = {},
+): readonly (Read & InEffect)[] {
   const chosen = new Map(all.map((it) => [it, it.current ?? it.previous]));
   const rejections = new Map<Read, readonly Problem[]>();
   const invalid = all.flatMap((it) => (it.previous === null && it.unparsed) || []);
   const othersOf = (own: Read) => all.flatMap((it) => (it !== own && chosen.get(it)?.notification) || []);
   const edits = all.flatMap((own) =>
-    own.current && own.current !== own.previous ? { own, edit: own.current.notification } : [],
+    isComplete && own.current && own.current !== own.previous ? { own, edit: own.current.notification } : [],
   );
   for (const { own, edit } of edits.sort((one, other) => depthOf(one.edit) - depthOf(other.edit))) {
     const problems = findRejection(edit, own.previous?.notification, { others: othersOf(own), invalid });
@@ -116,7 +120,7 @@ export function chooseSpecs<Read extends Candidates>(all: readonly Read[]): read
 
 /**
  * Why a spec that parses is rejected; empty if it is not. Some problems, such as a webhook without a URL, show only when the levels
- * are merged. They reject an edit that adds to them, and a new override that would break a destination of its default. Problems
+ * are merged. They reject an edit that introduces one, and a new override that would break a destination of its default. Problems
  * that depend on a GitRepo or a grant reject nothing, because all shards and commands must make the same choice.
  */
 function findRejection(
@@ -126,12 +130,23 @@ function findRejection(
 ): readonly Problem[] {
   const problems = specProblemsOf(edit, around);
   if (problems.length === 0) return [];
-  if (previous !== undefined) return problems.length > specProblemsOf(previous, around).length ? problems : [];
+  if (previous !== undefined) {
+    const before = new Set(specProblemsOf(previous, around).map((it) => keyOfProblem(it, previous)));
+    return problems.every((it) => before.has(keyOfProblem(it, edit))) ? [] : problems;
+  }
   const inherited = levelsAbove(edit, around.others).flatMap((it) => placedDestinations(it.spec));
   const breaksInherited = placedDestinations(edit.spec)
     .filter(({ written }) => inherited.some((it) => it.written.name === written.name))
     .some(({ path }) => problems.some((it) => path.every((step, index) => it.path[index] === step)));
   return breaksInherited ? problems : [];
+}
+
+/** Names take the place of indexes, which change when a list is edited. */
+function keyOfProblem({ code, path }: Problem, { spec }: Notification): string {
+  const steps = path.map((step, index) =>
+    typeof step === "number" ? valueAt({ spec }, [...path.slice(0, index + 1), "name"]) : step,
+  );
+  return JSON.stringify([code, ...steps]);
 }
 
 /** An override is checked against the levels above it, so those are chosen first. */

@@ -177,7 +177,7 @@ function unknownValue(value: unknown, allowed: readonly string[]): string {
   return `Found ${found(value)}; expected ${oneOf(allowed)}.${suggestion}`;
 }
 
-function valueAt(raw: unknown, path: Path): unknown {
+export function valueAt(raw: unknown, path: Path): unknown {
   let value = raw;
   for (const key of path) {
     if (value === null || typeof value !== "object" || !Object.hasOwn(value, key)) return undefined;
