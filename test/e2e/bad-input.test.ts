@@ -87,17 +87,17 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       expect(stage.events("bad")).toHaveLength(1);
     });
 
-    test("a Notification that becomes invalid does not keep using its last valid spec", async () => {
+    test("a Notification that becomes invalid keeps using its last valid spec", async () => {
       await stage.commit("turned");
       stage.notify("turned", { destinations: [stage.webhook("turned")] });
-      stage.notify("turned-witness", { gitRepos: { names: ["turned"] }, destinations: [stage.webhook("turned-witness")] });
       stage.addGitRepo("turned");
-      await until("it reports", () => stage.hooks("turned").length === 1 && stage.hooks("turned-witness").length === 1);
+      await until("it reports", () => stage.hooks("turned").length === 1);
       stage.patch(kinds.notification, "turned", { spec: { destinations: [{ name: "hook", webhook: { url: "nowhere" } }] } });
-      await until("it says so", () => stage.condition("turned", "Ready").startsWith("False InvalidUrl"));
+      await until("it says so", () =>
+        stage.condition("turned", "Ready").startsWith("False InvalidUrl: Generation 1 stays in effect."),
+      );
       await stage.commit("turned");
-      await until("another one reports", () => stage.hooks("turned-witness").length === 2);
-      expect(stage.hooks("turned")).toHaveLength(1);
+      await until("it still reports", () => stage.hooks("turned").length === 2);
     });
 
     test("a missing Secret gives a condition, one event, and a log line for itself and its message; after the fix, the message is sent", async () => {

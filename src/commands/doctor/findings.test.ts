@@ -1,5 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
+import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import {
   type DoctorStage,
   addUsualFleet,
@@ -266,6 +268,17 @@ test("reports that are stuck are one finding, in place of the condition", async 
     exitCode: 1,
     findings: [{ code: "HeldBack", message: expect.stringMatching(stuck) }],
   });
+});
+
+test("an invalid edit is shown with the generation in effect, also before its status is written", async () => {
+  const stage = await withInstall(await start());
+  stage.notification("fleet-default/a", hook.replace("name: hook", "name: hook, when: prodution"));
+  const identity = { namespace: "fleet-default", name: "a" };
+  const uid = stage.objects.find(kinds.notification, identity)?.metadata.uid;
+  const patch = { status: { lastValid: { uid, generation: 7, spec: JSON.stringify(parse(hook)) } } };
+  stage.objects.patch(kinds.notification, { ...identity, patch }, { nowMs: 0, subresource: "status" });
+  const message = expect.stringMatching(/Generation 7 stays in effect.*"prodution"/);
+  expect(await stage.findings()).toMatchObject({ exitCode: 1, findings: [{ code: "ConditionUnknownField", message }] });
 });
 
 test("nobody holds the Lease for a moment of each update, and that is no fault", async () => {

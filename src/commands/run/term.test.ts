@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { until, useSimulatedCluster, writeBundle } from "../../../test/support/kubernetes/simulated-cluster.ts";
+import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
+import { until, useSimulatedCluster, write, writeBundle } from "../../../test/support/kubernetes/simulated-cluster.ts";
 import { noClients } from "../../hosts/github/no-clients.ts";
 import { createHttpClient } from "../../http/client.ts";
 import { Health } from "../../telemetry/health.ts";
@@ -49,7 +50,7 @@ async function startTerm() {
     await term.drain();
     await http.close();
   };
-  return { metrics, health, held, end };
+  return { term, metrics, health, held, end };
 }
 
 test("a finished term removes its gauges, because its watches stopped on purpose", async () => {
@@ -86,6 +87,25 @@ test("a term that cannot read the Deliveries exports no stream metric, which an 
   try {
     await until(() => refusals > 0);
     expect((await metrics.scrape()).body).not.toContain("signalman_streams{");
+  } finally {
+    await end();
+  }
+});
+
+test("a term writes the statuses that are not due yet before it ends", async () => {
+  const { objects } = cluster();
+  const identity = { namespace: "default", name: "pager" };
+  const destinations = [{ name: "history", history: {} }];
+  write(objects, kinds.notification, { metadata: identity, spec: { destinations } });
+  const status = () => objects.find(kinds.notification, identity)?.["status"];
+  const { term, end } = await startTerm();
+  try {
+    await until(() => status() !== undefined);
+    // The clock stands still, so the report of this edit never becomes due.
+    const edited = objects.patch(kinds.notification, { ...identity, patch: { spec: { suspend: true } } }, { nowMs: 0 });
+    term.engine.feed({ kind: "notification", change: { kind: "put", object: edited } });
+    await term.drain();
+    expect(status()).toMatchObject({ lastValid: { generation: 2 } });
   } finally {
     await end();
   }

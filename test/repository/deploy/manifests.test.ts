@@ -72,6 +72,10 @@ describe("deploy/", () => {
     expect(await grants("signalman.yaml", "secrets-all-namespaces.yaml")).toEqual(expected);
   });
 
+  test("no tenant's role may write a status, which has the spec in effect", async () => {
+    expect(Object.keys(await grants("tenant-roles.yaml")).filter((it) => /\*|\/status/.test(it))).toEqual([]);
+  });
+
   test("Secrets are read only by name, through an optional role", async () => {
     expect(Object.keys(await grants("signalman.yaml"))).not.toContain("/secrets");
     expect(await grants("secrets-one-namespace.yaml")).toEqual({ "/secrets": ["get"] });

@@ -162,14 +162,20 @@ test.each([false, true])("an invalid Notification has not lost its stages; resta
   ]);
 });
 
-test("if the typo is in the stages themselves, the last valid ones count. After a restart, open alerts wait for the fix", async () => {
+test("if the typo is in the stages themselves, the last valid ones count. Without a saved spec, open alerts wait for the fix", async () => {
   await using it = await withProdOf(1, { pagerduty: onlyProd() });
-  await it.stage.notify("team", JSON.parse(JSON.stringify(it.spec).replace("matchLabels", "matchLables")));
+  const misspelt = JSON.parse(JSON.stringify(it.spec).replace("matchLabels", "matchLables")) as object;
+  await it.stage.notify("team", misspelt);
   it.setHealthy("pay", "c2", false);
   await it.pass();
   await it.stage.restart(failsMs);
+  expect([pages(it), it.gauge()]).toEqual([["trigger prod/pay"], ["prod pay down"]]);
+  it.stage.kill();
+  it.stage.removeNotification("team");
+  it.stage.applyNotification("team", misspelt);
+  await it.stage.restart(failsMs);
   // Without its targets the pager reports all clusters together, and their labels still let a failure pass its filter.
-  expect([pages(it), it.gauge()]).toEqual([["trigger prod/pay", "trigger /pay"], ["prod pay down"]]);
+  expect([pages(it), it.gauge()]).toEqual([["trigger /pay"], ["prod pay down"]]);
   await it.stage.notify("team", it.spec);
   expect([pages(it), it.gauge()]).toEqual([["resolve /pay"], ["prod pay down"]]);
   it.setHealthy("pay", "c2", true);

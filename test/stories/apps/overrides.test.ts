@@ -185,15 +185,17 @@ test("two overrides of one GitRepo send once, and both statuses say which applie
   expect(world.stage.reports.get("b")?.problems).toEqual([]);
 });
 
-test.each(["hook", "hook-shop"])("the invalid override %s holds back only its own GitRepo, until it is fixed", async (name) => {
+test.each(["hook", "hook-shop"])("the default pages until the new invalid override %s is fixed", async (name) => {
   await using world = await start();
   await world.stage.notify(name, of("shop", { destinations: [{ ...pagerAt("shop"), when: "1 +" }] }));
   await world.setHealthy("shop", false);
   await world.setHealthy("pay", false);
-  expect(world.open()).toEqual([expect.stringMatching(/^\/all .*pay/)]);
+  expect(world.open()).toEqual([expect.stringMatching(/^\/all .*shop/), expect.stringMatching(/^\/all .*pay/)]);
   await world.stage.notify(name, toShop);
-  await world.stage.pass(failsMs);
-  expect(world.told("shop")).toEqual(["trigger"]);
+  await world.setHealthy("shop", true);
+  expect(world.open()).toEqual([expect.stringMatching(/^\/all .*pay/)]);
+  await world.setHealthy("shop", false);
+  expect(world.open()).toContainEqual(expect.stringMatching(/^\/shop /));
 });
 
 test("a deleted GitRepo's alert ends, although its neighbour's override is suspended", async () => {
