@@ -1,5 +1,6 @@
 import { hash } from "node:crypto";
 import { isWebhook } from "../../destination/kinds.ts";
+import { isPager } from "../../destination/receiver.ts";
 import { errorFormOf, isMany } from "../../message/chat/joined-message.ts";
 import { templateContext } from "../../message/event-document.ts";
 import type { Message } from "../../message/message.ts";
@@ -92,7 +93,7 @@ function mayJoin(part: Part): boolean {
 }
 
 /** Equal for messages of which one sentence is true. A request that has failed is repeated with the same parts. */
-function kindOf({ message, stream: { front } }: Part): string {
+function kindOf({ message, rule, stream: { front } }: Part): string {
   const { event, installation, commit, appNews } = message;
   const { harm, isLater, podFault, isReduced, removal, isStillEdited, remark } = appNews ?? {};
   const details = [
@@ -110,6 +111,8 @@ function kindOf({ message, stream: { front } }: Part): string {
     installation,
     event === "AppRolledBack" && commit,
     details,
+    // Messages that were made for a chat have one cause and different keys. A request resolves only one key.
+    isPager(rule.config) && appNews?.alertKey,
     front.failures > 0 && front.leftMs,
   ]);
 }
