@@ -1,13 +1,17 @@
 import { type DestinationConfig, isWebhook } from "./kinds.ts";
 import { templatesReading } from "./templates-reading.ts";
 
+/** Caches, because these are asked for each message that waits, and for each silent cluster. */
+const [addresses, pagers] = [new WeakMap<DestinationConfig, string>(), new WeakMap<DestinationConfig, boolean>()];
+
 /** What tells two receivers apart. A pager has one URL for all its services, and a key for each. */
 export function addressOf(config: DestinationConfig): string {
-  return isWebhook(config) ? JSON.stringify([config.urlSecret ?? config.url, config.query, config.channel, config.auth]) : "";
+  if (!isWebhook(config)) return "";
+  const known =
+    addresses.get(config) ?? JSON.stringify([config.urlSecret ?? config.url, config.query, config.channel, config.auth]);
+  addresses.set(config, known);
+  return known;
 }
-
-/** A cache, because this is asked for each message that waits. */
-const pagers = new WeakMap<DestinationConfig, boolean>();
 
 /** True if a failure opens something at the receiver that only a later message closes: an alert with a key, or an issue. */
 export function isPager(config: DestinationConfig): boolean {

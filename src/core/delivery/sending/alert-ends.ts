@@ -4,7 +4,7 @@ import { type AlertedReceiver, forgetAlerted, isEnd, noteAlerted, receiverKey } 
 import { isAlertCleanup, isCleanup } from "../stream/cleanup-identity.ts";
 import { causeOf, keysOf, siblingNames } from "../stream/siblings.ts";
 import { type DeliveryState, markUnsaved, streamsNamed } from "../stream/state.ts";
-import { type StreamState, gitRepoNameOf, isMuted } from "../stream/stream.ts";
+import { type StreamState, gitRepoNameOf, isMuted, streamKey } from "../stream/stream.ts";
 import { isAppStream } from "../stream/told-apps.ts";
 import { type Part, type Turn, joinsFor } from "./joining.ts";
 
@@ -27,22 +27,24 @@ export function turnOfAlert(state: DeliveryState, part: Part, now: number): Turn
   if (cause === undefined || !isOnlyLast || isCleanup(stream.identity)) return "send";
   if (hasOpen(stream, cause)) return isStored(stream) ? "leave" : "wait";
   if (now < message.createdMs + takeOverMs && mayBeTakenOver(state, part)) return "wait";
-  if (findHolder(state, part, (it) => maySend(it) && isStored(it)) !== undefined) return "leave";
+  if (findHeir(state, part, isStored) !== undefined) return "leave";
   // A muted stream may be about to resume.
   return findHolder(state, part, (it) => maySend(it) || state.toJudge.has(it.gitRepoUid)) === undefined ? "send" : "wait";
 }
 
-/** Another holder of the alert that will send its own end later; undefined if this end is the last. */
-export function findHeir(state: DeliveryState, ending: Ending): StreamState | undefined {
-  const isEnding = (it: StreamState) => state.inFlight.has(it.key) && it.sharedAlert === undefined && it.queue.length === 1;
-  const found = findHolder(state, ending, (it) => maySend(it) && isStored(it) && !isEnding(it));
-  return found ?? findHolder(state, ending, (it) => maySend(it) && !isEnding(it));
+/** Another holder of the alert that will send its own end later. One whose end is in flight has already served its receivers. */
+export function findHeir(
+  state: DeliveryState,
+  ending: Ending,
+  matches: (holder: StreamState) => boolean = () => true,
+): StreamState | undefined {
+  return findHolder(state, ending, (it) => maySend(it) && !(state.inFlight.has(it.key) && isEnd(it.queue[0])) && matches(it));
 }
 
 /** The heir may never have paged the receivers that this stream has. Call this before the end leaves the queue. */
 export function leaveReceivers(state: DeliveryState, { stream, message }: Ending, now: number): void {
   if (!isEnd(message) || hasOpen(stream, causeOf(message))) return;
-  const heir = findHeir(state, { stream, message }) ?? findHolder(state, { stream, message }, maySend);
+  const heir = findHeir(state, { stream, message }, isStored);
   if (heir !== undefined) passOnReceivers(state, { receivers: stream.alerted ?? [], heir }, now);
   if (!isEnd(stream.queue[1])) forgetAlerted(stream);
 }
@@ -59,10 +61,12 @@ export function passOnReceivers(
   }
 }
 
-/** The other streams of the GitRepo that send to the same pager. */
+/** The GitRepo's cleanup streams, and its streams of other targets or destinations, that send to the same pager. */
 export function streamsAtPager(state: DeliveryState, { stream, rule }: Pick<Part, "stream" | "rule">): readonly StreamState[] {
   if (!isPager(rule.config)) return [];
-  const others = streamsNamed(state, gitRepoNameOf(stream)).filter((it) => it !== stream && maySend(it));
+  const ownKey = streamKey({ ...stream.identity, subject: "" });
+  const isOfRule = ({ key, identity }: StreamState) => (key === ownKey || key.startsWith(`${ownKey}:`)) && !isCleanup(identity);
+  const others = streamsNamed(state, gitRepoNameOf(stream)).filter((it) => !isOfRule(it) && maySend(it));
   // After a restart, a stream whose target is gone has no rule yet.
   const hasPagedThere = ({ alerted = [] }: StreamState) =>
     alerted.some((it) => JSON.stringify(it.pager) === JSON.stringify(rule.pager));
