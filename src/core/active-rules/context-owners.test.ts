@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { parse } from "yaml";
 import { notification } from "../../../test/modules/notifications/make-notification.ts";
 import { sampleGitRepo } from "../../../test/support/samples/rollout.ts";
 import { newCoreState } from "../state/core-state.ts";
 import { anyRepository } from "../notification/resolving/repository-policy.ts";
-import { resolveRules } from "../notification/resolving/resolve.ts";
 import { rulesOf } from "./notifications.ts";
 import { step } from "../step.ts";
 
@@ -14,7 +14,9 @@ type GitRepos = readonly Parameters<typeof sampleGitRepo>[0][];
 function resolved(commitStatus: string, gitRepos: GitRepos) {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const spec = `destinations: [{ name: status, github: { commitStatus: ${commitStatus} } }]`;
-  state.notifications.resolution = resolveRules([notification(spec)]);
+  const { kind, ...metadata } = notification(spec).identity;
+  const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec: parse(spec) as unknown };
+  step(state, [{ kind: "notification", change: { kind: "put", object } }], 0);
   const records = gitRepos.map((it) => sampleGitRepo({ repo, uid: it?.name ?? "", ...it }));
   for (const record of records) step(state, [{ kind: "fleet", change: { kind: "put", record } }], 0);
   return { state, records };
