@@ -119,9 +119,6 @@ targets:
       Not sent, because something is wrong:
         Notification fleet-default/broken: spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host. [InvalidUrl]
 
-      Invalid:
-        Notification fleet-default/broken: No generation is in effect.
-
       Not about this GitRepo (spec.gitRepos):
         Notification fleet-default/others
       ",
@@ -137,7 +134,8 @@ targets:
     const lastValid = { uid, generation: 7, spec: JSON.stringify(specWith("https://saved.example.com")) };
     objects.patch(kinds.notification, { ...identity, patch: { status: { lastValid } } }, { nowMs: 0, subresource: "status" });
     const { stdout } = await explained("fleet-default/shop", "--notifications");
-    expect(stdout).toMatch(/saved.example.com.*InvalidUrl.*fleet-default\/pager: Generation 7 stays in effect/s);
+    expect(stdout).toMatch(/saved.example.com.*generation 7 stays in effect.*fleet-default\/pager.*InvalidUrl/s);
+    expect(stdout).not.toContain("Not sent");
   });
 
   test("a final destination shows the platform's values, and is muted by nothing in the namespace", async () => {

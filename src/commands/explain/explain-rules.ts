@@ -11,7 +11,7 @@ import {
   repositoryPolicy,
 } from "../../core/notification/resolving/repository-policy.ts";
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
-import { type NotificationIdentity, notificationsOf } from "../../core/notification/rule.ts";
+import { type NotificationIdentity, type Problem, notificationsOf } from "../../core/notification/rule.ts";
 import { traceRule } from "../../core/notification/resolving/trace-rule.ts";
 import { doubtsWithoutGrant } from "../check/doubts-without-grant.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
@@ -29,12 +29,18 @@ export interface ExplainedRules {
   readonly rules: readonly ExplainedRule[];
   /** Problems that make a Notification invalid, or prevent it from sending for this GitRepo. */
   readonly problems: readonly NotificationProblem[];
-  /** The Notifications whose current spec is invalid. Their problems are among `problems`. */
-  readonly rejected: readonly { readonly notification: NotificationIdentity; readonly generationInEffect: number | null }[];
+  /** The Notifications whose last valid spec is in effect, with the problems of their edits. These are also among `problems`. */
+  readonly fallbacks: readonly Fallback[];
   /** Valid Notifications that are in scope but do not select the GitRepo. */
   readonly notSelecting: readonly NotificationIdentity[];
   readonly remarks: readonly string[];
   readonly stageSources: StageSources;
+}
+
+interface Fallback {
+  readonly notification: NotificationIdentity;
+  readonly generation: number;
+  readonly problems: readonly Problem[];
 }
 
 interface Asked extends GitRepoName {
@@ -65,7 +71,6 @@ function resolved(
   { written, grants }: { written: readonly (Candidates & InEffect)[]; grants: readonly RepositoryGrant[] },
 ): ExplainedRules {
   const { valid, invalid } = splitByValidity(written);
-  const rejected = written.filter((it) => it.problems.length > 0);
   const resolution = resolveRules(valid, { policy: knownPolicy(grants) }, invalid);
   const { rules, problems } = resolution.rulesOf(gitRepo);
   // Other namespaces are not read here, so it is not known which of them are in use.
@@ -89,11 +94,13 @@ function resolved(
       return { rule, traced: { ...traced, suspendedBy: [...traced.suspendedBy, ...muting] } };
     }),
     problems: [
-      ...rejected.flatMap((it) => it.problems.map((problem) => ({ notification: it.identity, problem }))),
+      ...written.flatMap((it) => it.problems.map((problem) => ({ notification: it.identity, problem }))),
       ...resolution.problems,
       ...problems.filter((it) => !it.isWarning),
     ],
-    rejected: rejected.map((it) => ({ notification: it.identity, generationInEffect: it.lastValid?.generation ?? null })),
+    fallbacks: written.flatMap(({ identity: notification, lastValid, problems }) =>
+      lastValid === null || problems.length === 0 ? [] : { notification, generation: lastValid.generation, problems },
+    ),
     stageSources: resolution.stageSourcesOf(gitRepo),
     notSelecting: valid.filter((it) => !isSelecting(it)).map((it) => it.identity),
     remarks: [...(lacksGrant ? [grantRemark] : []), ...doubts, ...ungranted.map((it) => it.problem.message)],

@@ -1,7 +1,7 @@
 import { sourceKindOf } from "../../core/fleet/helm-op.ts";
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
 import { formatPath, formatProblem } from "../../core/notification/schema/problem.ts";
-import { describeFallback } from "../../core/notification/resolving/spec-in-effect.ts";
+import type { NotificationProblem } from "../../core/notification/schema/notification.ts";
 import { type ExplainedRule, notInheritedLines, originLines, originsJson, ruleTitle } from "./rule-origins.ts";
 import { cut } from "../../core/text/cut.ts";
 import { oneLine } from "../../core/text/one-line.ts";
@@ -14,7 +14,7 @@ const valueMax = 60;
  * The rules as text: each rule with its explicit fields in three columns and its defaults. Then the problems, and the
  * Notifications that do not select the GitRepo.
  */
-export function rulesText({ gitRepo, rules, problems, rejected, notSelecting, remarks }: ExplainedRules): string {
+export function rulesText({ gitRepo, rules, problems, fallbacks, notSelecting, remarks }: ExplainedRules): string {
   const { namespace, name, suspended } = gitRepo;
   const except = rules.some((it) => it.rule.isFinal) ? ", except for final destinations" : "";
   const muted = suspended ? `\n  muted${except}: its annotation signalman.dev/suspend is "true"` : "";
@@ -22,22 +22,24 @@ export function rulesText({ gitRepo, rules, problems, rejected, notSelecting, re
   const alone = isHelmOp ? "\n  webhooks only: a chart has no commit" : "";
   const count = rules.length === 1 ? "1 rule" : `${rules.length} rules`;
   const opening = `${namespace}/${name}: ${rules.length === 0 ? "no Notification sends anything for it" : count}${alone}${muted}\n`;
+  const blocking = problems.filter(({ problem }) => !fallbacks.some((it) => it.problems.includes(problem)));
   return [
     opening,
     ...rules.map(ruleText),
-    ...section(
-      "Not sent, because something is wrong",
-      problems.map(({ notification, problem }) => {
-        return `${nameOf(notification)}: ${oneLine(formatProblem(problem))} [${problem.code}]`;
-      }),
-    ),
-    ...section(
-      "Invalid",
-      rejected.map((it) => `${nameOf(it.notification)}: ${describeFallback(it.generationInEffect ?? undefined)}`),
+    ...section("Not sent, because something is wrong", blocking.map(problemLine)),
+    ...fallbacks.flatMap(({ notification, generation, problems }) =>
+      section(
+        `An invalid edit is ignored, and generation ${generation} stays in effect`,
+        problems.map((problem) => problemLine({ notification, problem })),
+      ),
     ),
     ...section(`Not about this ${isHelmOp ? "HelmOp (spec.helmOps)" : "GitRepo (spec.gitRepos)"}`, notSelecting.map(nameOf)),
     ...section("Not known", remarks),
   ].join("\n");
+}
+
+function problemLine({ notification, problem }: NotificationProblem): string {
+  return `${nameOf(notification)}: ${oneLine(formatProblem(problem))} [${problem.code}]`;
 }
 
 function ruleText({ rule, traced }: ExplainedRule): string {
@@ -61,7 +63,7 @@ function section(title: string, lines: readonly string[]): readonly string[] {
 }
 
 /** The rules as one JSON object. Paths are strings that follow the YAML structure. */
-export function rulesJson({ gitRepo, rules, problems, rejected, notSelecting, remarks }: ExplainedRules): string {
+export function rulesJson({ gitRepo, rules, problems, fallbacks, notSelecting, remarks }: ExplainedRules): string {
   const { namespace, name, suspended } = gitRepo;
   const json = {
     gitRepo: { namespace, name, suspended },
@@ -69,7 +71,7 @@ export function rulesJson({ gitRepo, rules, problems, rejected, notSelecting, re
     problems: problems.map(({ notification, problem: { code, path, message } }) => {
       return { notification, code, path: formatPath(path), message };
     }),
-    rejected,
+    fallbacks: fallbacks.map(({ notification, generation }) => ({ notification, generation })),
     notSelecting,
     remarks,
   };
