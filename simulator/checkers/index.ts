@@ -24,7 +24,7 @@ import { targets } from "./targets.ts";
 import { truth } from "./truth.ts";
 import { silence } from "./silence.ts";
 import { rateLimits } from "./rate-limits.ts";
-import { refusals } from "./refusals.ts";
+import { falseRejections, refusals } from "./refusals.ts";
 import { rest } from "./rest.ts";
 import type { Violation } from "./violation.ts";
 import { webhookIdentity } from "./webhook-identity.ts";
@@ -57,6 +57,7 @@ const inside = [
   fencing,
   rateLimits,
   refusals,
+  falseRejections,
   silence,
   news,
   clusters,

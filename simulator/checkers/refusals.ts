@@ -11,3 +11,17 @@ export const refusals: Checker<SimulatedWorld> = ({ gitHub }) =>
     ms,
     text: `refused again ${earlyMs} ms too early: ${text}`,
   }));
+
+/**
+ * Checks that no Delivery reports a rejected webhook in a world whose receivers have only failed temporarily. The messages alone
+ * would not show that, because a parked webhook is tried again as soon as a failing one.
+ */
+export const falseRejections: Checker<SimulatedWorld> = ({ access, ledger }) => {
+  if (access.hasParked) return [];
+  const saves = ledger.of("save").filter((it) => it.streams.some(isRejectedWebhook));
+  return saves.map(({ ms, name }) => ({ promise: "refusals", ms, text: `${name} reports a rejection that no receiver sent` }));
+};
+
+function isRejectedWebhook(stream: string): boolean {
+  return stream.includes('"destinationType":"webhook"') && /"lastError":"[^"]* answered (?:40[0134]|410)\b/.test(stream);
+}

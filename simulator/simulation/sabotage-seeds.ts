@@ -24,7 +24,7 @@ export const sabotageSeeds: Readonly<Record<string, number>> = {
   "failed-save-believed": 163,
   "former-context-forgotten": 227,
   "former-deployment-kept": 70,
-  "gate-forgets-dips": 250,
+  "gate-forgets-dips": 470,
   "gate-keeps-time": 30,
   "gate-never-opens": 10,
   "gate-trusts-agents": 140,
