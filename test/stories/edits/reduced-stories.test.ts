@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Env, Spec, Webhook } from "./configuration.ts";
+import type { Spec, Team, Webhook } from "./configuration.ts";
 import { playStory } from "./play-edits.ts";
 import type { SpecChange, Step, Story } from "./story.ts";
 
@@ -20,11 +20,12 @@ const recover = (apps = ["pay"], minutes = 5): Step => ({ kind: "recover", apps,
 const disconnect = (minutes = 55): Step => ({ kind: "disconnect", clusters: ["c1"], minutes });
 const edit = (change: SpecChange, minutes = 15): Step => ({ kind: "edit", name: "pager", change, minutes });
 const override = (spec: Spec, minutes = 15): Step => ({ kind: "create", name: "pager-one", spec, minutes });
-const label = (env: Env, minutes = 25): Step => ({ kind: "labelCluster", cluster: "c1", env, minutes });
+const label = (gitRepo: string, team: Team, minutes = 25): Step => ({ kind: "labelGitRepo", gitRepo, team, minutes });
 const restart: Step = { kind: "restart", minutes: 2 };
 
 interface Case {
   readonly spec?: Spec;
+  readonly story?: Partial<Story>;
   readonly steps: readonly Step[];
   /** The receivers that must get a trigger; by default the platform's. */
   readonly paged?: readonly string[];
@@ -46,7 +47,7 @@ const cases: Readonly<Record<string, Case>> = {
   },
   "an alert resolves after its GitRepo has lost the selected label": {
     spec: { team: "a" },
-    steps: [fail(), { kind: "labelGitRepo", gitRepo: "pay", team: "b", minutes: 15 }],
+    steps: [fail(), label("pay", "b")],
   },
   "a new target does not page again": { steps: [fail(), edit({ targets: [{ env: "prod" }] })] },
   "a silent cluster pages the receiver of an override": {
@@ -63,10 +64,37 @@ const cases: Readonly<Record<string, Case>> = {
       { kind: "rotateSecret", service: "platform", minutes: 8 },
     ],
   },
+  "an edit of targets does not resolve the alert of an app on a silent cluster": {
+    steps: [fail(), disconnect(), edit({ targets: [{ env: "prod" }] })],
+  },
+  "an app on a silent cluster pages when a pager first reports it": {
+    spec: { team: "b" },
+    steps: [fail(), disconnect(), edit({ team: null }, 25)],
+  },
+  "a ClusterNotification's alert resolves after an edit and a restart": {
+    story: { isClusterWide: true },
+    steps: [fail(), edit({ webhook: slack }), restart],
+  },
+  "each of several alerts resolves after the default has become a chat": {
+    steps: [fail(["cart", "mail", "pay"]), edit({ webhook: slack })],
+  },
+  "a target that is added while Signalman is stopped does not page again": {
+    steps: [fail(), { ...edit({ targets: [{ env: "prod" }] }), isWhileStopped: true }],
+  },
+  "an app on a silent cluster pages when the pager is resumed": {
+    steps: [edit({ suspend: "spec" }), fail(), disconnect(), edit({ suspend: null })],
+  },
+  "a page that a wrong URL has rejected goes out when a label selects another receiver": {
+    steps: [override({ team: "a", webhook: mistyped }), fail(["pay"], 50), label("pay", "b")],
+  },
+  "a silent cluster pages an override whose GitRepo the default does not select": {
+    spec: { team: "b", webhook: shop },
+    steps: [override({ apps: ["pay"], webhook: { preset: "pagerduty", service: "platform" } }), disconnect()],
+  },
 };
 
-test.each(Object.entries(cases))("%s", async (_, { spec, steps, paged = ["us/platform"] }) => {
-  const { findings, trace, events } = await playStory({ ...fleet, spec: { webhook: platform, ...spec }, steps });
+test.each(Object.entries(cases))("%s", async (_, { spec, story, steps, paged = ["us/platform"] }) => {
+  const { findings, trace, events } = await playStory({ ...fleet, ...story, spec: { webhook: platform, ...spec }, steps });
   expect(findings, trace.join("\n")).toEqual([]);
   expect(events.flatMap((it) => (it.action === "trigger" ? it.receiver : []))).toEqual(expect.arrayContaining([...paged]));
 });

@@ -44,9 +44,7 @@ export function describeStory({ envs, gitRepos, spec, isClusterWide, steps }: St
   return [
     `${clusters.join(", ")}; ${places.join("; ")}`,
     `${isClusterWide === true ? "ClusterNotification " : ""}${defaultName}: ${describeChange(spec)}`,
-    ...steps.map(
-      (it) => `${describeAct(it)}${it.isWhileStopped === true ? " while Signalman is stopped" : ""}; ${it.minutes} min`,
-    ),
+    ...steps.map((it) => `${describeStep(it)}; ${it.minutes} min`),
   ];
 }
 
@@ -57,7 +55,11 @@ const plainActs = {
   restart: "restart",
 };
 
-export function describeAct(act: Act): string {
+export function describeStep(step: Step): string {
+  return describeAct(step) + (step.isWhileStopped === true ? " while Signalman is stopped" : "");
+}
+
+function describeAct(act: Act): string {
   switch (act.kind) {
     case "fail":
       return `fail ${act.apps.join(", ")} on ${act.clusters.join(", ")}`;

@@ -7,7 +7,7 @@ import { defaultName, findRoutes, type GitRepo, type Service, type Subject } fro
 import { type History, minuteMs, type Outage } from "./history.ts";
 import { Notifications } from "./notifications.ts";
 import { Pager, urls } from "./pager.ts";
-import { type Act, describeAct, type Step, type Story } from "./story.ts";
+import { type Act, describeStep, type Step, type Story } from "./story.ts";
 
 export const services: readonly Service[] = ["platform", "shop", "payments"];
 
@@ -82,7 +82,7 @@ export class EditedWorld {
   async perform(step: Step): Promise<void> {
     if (step.kind === "fail") await this.#waitUntilStable(step.apps);
     if (step.isWhileStopped === true) this.stage.kill();
-    this.log.push({ ms: this.nowMs, text: describeAct(step) });
+    this.log.push({ ms: this.nowMs, text: describeStep(step) });
     this.#act(step);
     this.#recordState();
     if (step.isWhileStopped === true) await this.stage.pass(minuteMs);
