@@ -78,8 +78,12 @@ const cases: Readonly<Record<string, Case>> = {
   "each of several alerts resolves after the default has become a chat": {
     steps: [fail(["cart", "mail", "pay"]), edit({ webhook: slack })],
   },
-  "a target that is added while Signalman is stopped does not page again": {
+  "a pager with its own body does not page again for a target that is added while Signalman is stopped": {
+    spec: { webhook: { ...platform, preset: "custom" } },
     steps: [fail(), { ...edit({ targets: [{ env: "prod" }] }), isWhileStopped: true }],
+  },
+  "an alert resolves in the former region if only the URL is edited": {
+    steps: [fail(), edit({ webhook: { ...platform, address: "eu" } }), restart],
   },
   "an app on a silent cluster pages when the pager is resumed": {
     steps: [edit({ suspend: "spec" }), fail(), disconnect(), edit({ suspend: null })],
