@@ -155,7 +155,17 @@ function findOpenAlert(history: History, alert: Alert): readonly string[] {
       (it) => !it.isSuspended && !it.isPagerDown && it.accepts(alert.receiver),
     );
   const ms = [...history.states.map((it) => it.fromMs), history.endMs].find(isOverdue);
-  return ms === undefined ? [] : [`open alert: ${describeAlert(alert)} is still open at ${formatTime(ms)}, when all is healthy`];
+  if (ms === undefined || hasLostKey(history, alert, ms)) return [];
+  return [`open alert: ${describeAlert(alert)} is still open at ${formatTime(ms)}, when all is healthy`];
+}
+
+/** True if the alert's Secret is used with another URL and has a new value. That key must not be sent to the former URL. */
+function hasLostKey(history: History, { receiver, openedMs, outages }: Alert, ms: number): boolean {
+  const service = receiver.split("/")[1]!;
+  const states = listStates(history, openedMs, ms);
+  const routes = states.flatMap((state) => [...outages].flatMap((it) => state.findRoutes(it)));
+  const hasMoved = routes.some((it) => it.receiver !== receiver && it.receiver.endsWith(`/${service}`));
+  return hasMoved && new Set(states.map((it) => it.secrets.get(service))).size > 1;
 }
 
 function describeOutage({ kind, name, fromMs }: Outage): string {

@@ -4,7 +4,7 @@ export type Env = "prod" | "edge" | "dev";
 export type Team = "a" | "b";
 export type Service = "platform" | "shop" | "payments";
 
-/** The pager has two regions. `secret` is the URL of `eu`, read from a Secret. `mistyped` answers 404 to everything. */
+/** The pager has two regions, and a third whose URL is read from a Secret. `mistyped` answers 404 to everything. */
 export type Address = "us" | "eu" | "secret" | "mistyped";
 
 export interface Webhook {
@@ -112,7 +112,7 @@ function mergeLevels(levels: readonly Spec[], env: Env, kind: Subject["kind"]): 
   if (webhook === undefined || webhook.preset === "slack" || (merged.isProductionOnly === true && env === "dev")) return null;
   const { address = "us", service, preset } = webhook;
   return {
-    receiver: `${address === "secret" ? "eu" : address}/${service}`,
+    receiver: `${address}/${service}`,
     isSuspended: merged.suspend === "destination" || levels.some((it) => it.suspend === "spec"),
     // By default, a preset with a body of its own gets no cluster events.
     isRequired: kind === "app" || preset !== "custom",

@@ -20,7 +20,7 @@ export function drawStory(seed: number): Story {
   };
   const gitRepos = drawGitRepos(dice, clusters);
   const plot = new Plot(dice, gitRepos, clusters);
-  return {
+  const story: Story = {
     seed,
     envs: { c1: "prod", c2: dice.pick(["prod", "edge"]), c3: dice.pick(envs) },
     gitRepos,
@@ -28,6 +28,22 @@ export function drawStory(seed: number): Story {
     isClusterWide: dice.chance(0.25),
     steps: Array.from({ length: stepCount }, () => plot.drawStep()),
   };
+  return story.isClusterWide === true ? separateServices(story) : story;
+}
+
+/**
+ * A ClusterNotification and its overrides have their Secrets in different namespaces. Signalman takes two Secrets for two
+ * receivers, so the default must not use the service of an override.
+ */
+function separateServices(story: Story): Story {
+  const rename = <Part>(part: Part, from: RegExp, to: Service) =>
+    JSON.parse(JSON.stringify(part).replace(from, `"service":"${to}"`)) as Part;
+  const renameInDefault = <Part>(part: Part) => rename(part, /"service":"shop"/g, "payments");
+  const steps = story.steps.map((step) => {
+    if (!("name" in step)) return step;
+    return step.name === defaultName ? renameInDefault(step) : rename(step, /"service":"\w+"/g, "shop");
+  });
+  return { ...story, spec: renameInDefault(story.spec), steps };
 }
 
 /** Four apps can share an alert, whether they are in one GitRepo or in four. */

@@ -15,6 +15,8 @@ export interface State {
   readonly findRoutes: (subject: Subject) => readonly Route[];
   /** False for a wrong URL, and while the Secret has a wrong key. */
   readonly accepts: (receiver: string) => boolean;
+  /** The value of each Secret. A service's Secret has the service's name. */
+  readonly secrets: ReadonlyMap<string, string>;
   /** True while the pager answers 503. */
   readonly isPagerDown: boolean;
   /** True if anything is suspended or muted, or the default is deleted. */

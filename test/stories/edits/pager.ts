@@ -4,6 +4,7 @@ import type { HttpRequest, HttpResponse } from "../../../src/http/request.ts";
 export const urls = {
   us: "https://events.pagerduty.com/v2/enqueue",
   eu: "https://events.eu.pagerduty.com/v2/enqueue",
+  secret: "https://pager.example.com/v2/enqueue",
   mistyped: "https://events.pagerduty.com/v2/enqeue",
   chat: "https://chat.example.com/hook",
 };
@@ -30,7 +31,7 @@ interface Body {
   };
 }
 
-/** PagerDuty's Events API in two regions, and a chat that accepts everything. */
+/** PagerDuty's Events API at three URLs, and a chat that accepts everything. */
 export class Pager {
   readonly events: PagerEvent[] = [];
   /** The service of each routing key. A rotation adds a key for the same service. */
@@ -39,7 +40,7 @@ export class Pager {
 
   receive({ url, body }: HttpRequest, ms: number): HttpResponse {
     if (url === urls.chat) return respond(200);
-    const region = (["us", "eu"] as const).find((it) => urls[it] === url);
+    const region = (["us", "eu", "secret"] as const).find((it) => urls[it] === url);
     if (region === undefined) return respond(404);
     if (this.isDown) return respond(503);
     const { routing_key: routingKey = "", event_action: action, dedup_key: key, payload } = JSON.parse(body) as Body;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Spec, Team, Webhook } from "./configuration.ts";
+import type { Env, Spec, Team, Webhook } from "./configuration.ts";
 import { playStory } from "./play-edits.ts";
 import type { SpecChange, Step, Story } from "./story.ts";
 
@@ -21,6 +21,7 @@ const disconnect = (minutes = 55): Step => ({ kind: "disconnect", clusters: ["c1
 const edit = (change: SpecChange, minutes = 15): Step => ({ kind: "edit", name: "pager", change, minutes });
 const override = (spec: Spec, minutes = 15): Step => ({ kind: "create", name: "pager-one", spec, minutes });
 const label = (gitRepo: string, team: Team, minutes = 25): Step => ({ kind: "labelGitRepo", gitRepo, team, minutes });
+const move = (env: Env): Step => ({ kind: "labelCluster", cluster: "c1", env, minutes: 15 });
 const restart: Step = { kind: "restart", minutes: 2 };
 
 interface Case {
@@ -84,6 +85,18 @@ const cases: Readonly<Record<string, Case>> = {
   },
   "an alert resolves in the former region if only the URL is edited": {
     steps: [fail(), edit({ webhook: { ...platform, address: "eu" } }), restart],
+  },
+  "a cluster that moves into a target does not page again for its app": {
+    spec: { targets: [{ env: "edge" }] },
+    steps: [fail(), move("edge")],
+  },
+  "a cluster that moves out of a target does not page again for its app": {
+    spec: { targets: [{ env: "prod" }] },
+    steps: [fail(), move("edge")],
+  },
+  "a target that is removed and added again within seconds does not page again": {
+    spec: { targets: [{ env: "prod" }] },
+    steps: [fail(), edit({ targets: [] }, 0.25), edit({ targets: [{ env: "prod" }] })],
   },
   "an app on a silent cluster pages when the pager is resumed": {
     steps: [edit({ suspend: "spec" }), fail(), disconnect(), edit({ suspend: null })],

@@ -27,7 +27,7 @@ export class EditedWorld {
   readonly #states: History["states"][number][] = [];
   readonly #startsMs: number[] = [];
   readonly #notifications: Notifications;
-  readonly #secrets = new Map([["url", urls.eu]]);
+  readonly #secrets = new Map([["url", urls.secret]]);
   readonly #story: Story;
   #envs: Story["envs"];
   #gitRepos: Story["gitRepos"];
@@ -222,6 +222,7 @@ export class EditedWorld {
       fromMs: this.nowMs,
       findRoutes: (subject) => findRoutes(configuration, subject),
       accepts: (receiver) => !receiver.startsWith("mistyped/") && !broken.some((it) => receiver.endsWith(`/${it}`)),
+      secrets: new Map(this.#secrets),
       isPagerDown: this.pager.isDown,
       isSuspended: this.#notifications.listRepairs().length > 0 || this.#gitRepos.some((it) => it.isMuted),
     });
