@@ -98,6 +98,10 @@ const cases: Readonly<Record<string, Case>> = {
     spec: { targets: [{ env: "prod" }] },
     steps: [fail(), edit({ targets: [] }, 0.25), edit({ targets: [{ env: "prod" }] })],
   },
+  "a silent cluster that only a chat has reported pages a new override": {
+    spec: { webhook: slack },
+    steps: [disconnect(), override({ apps: ["pay"], webhook: platform }, 25)],
+  },
   "an app on a silent cluster pages when the pager is resumed": {
     steps: [edit({ suspend: "spec" }), fail(), disconnect(), edit({ suspend: null })],
   },
