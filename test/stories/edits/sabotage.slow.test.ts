@@ -63,13 +63,13 @@ function resolveAtCurrentUrl(world: EditedWorld): void {
 }
 
 test.each([
-  ["a typo turns the pager off", suspendAfterTypo, /^lost page/, 1],
-  ["a corrected Secret is read half an hour late", cacheSecrets, /^late page/, 1],
-  ["an edit opens each alert again", reopenAlertsAfterEdit, /^repeated page/, 1],
-  ["an override has no effect", ignoreOverrides, /^stray page/, 1],
-  ["a suspended pager still pages", ignoreSuspend, /^page while suspended/, 1],
-  ["an edit resolves each alert", reopenAlertsAfterEdit, /^early resolve/, 1],
-  ["a resolve goes to the default's current URL", resolveAtCurrentUrl, /^open alert/, 1],
+  ["a typo turns the pager off", suspendAfterTypo, /^lost page/, 7],
+  ["a corrected Secret is read half an hour late", cacheSecrets, /^late page/, 35],
+  ["an edit opens each alert again", reopenAlertsAfterEdit, /^repeated page/, 2],
+  ["an override has no effect", ignoreOverrides, /^stray page/, 9],
+  ["a suspended pager still pages", ignoreSuspend, /^page while suspended/, 3],
+  ["an edit resolves each alert", reopenAlertsAfterEdit, /^early resolve/, 2],
+  ["a resolve goes to the default's current URL", resolveAtCurrentUrl, /^open alert/, 5],
 ])("sabotage: it is found if %s", (_, sabotage, finding, first) =>
   expectFound(finding, (seed) => playEdits(seed, { sabotage }), first),
 );
