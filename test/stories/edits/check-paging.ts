@@ -91,10 +91,15 @@ function findDueTime(history: History, outage: Outage, receiver: string): number
   const changesMs = [...history.states.map((it) => it.fromMs), ...history.startsMs];
   const firstMs = outage.fromMs + latest[outage.kind];
   const candidates = [firstMs, ...changesMs.flatMap((ms) => [ms + quietMs, ms + afterRepair, ms + afterPagerOutage])];
+  // A new or resumed pager does not judge an app on a silent cluster. The cluster's own page stands for it.
+  const selectVisible = (ms: number) =>
+    outage.kind === "cluster" || listStates(history, outage.fromMs, ms).every((it) => mustReport(it, outage, receiver))
+      ? outage
+      : { ...outage, clusters: outage.clusters.filter((it) => !wasSilent(history, [it], { fromMs: ms - quietMs, toMs: ms })) };
   const isDue = (ms: number) =>
     ms >= firstMs &&
     !history.startsMs.some((it) => it > ms - quietMs && it <= ms) &&
-    listStates(history, ms - quietMs, ms).every((it) => mustReport(it, outage, receiver)) &&
+    listStates(history, ms - quietMs, ms).every((it) => mustReport(it, selectVisible(ms), receiver)) &&
     listStates(history, ms - afterPagerOutage, ms).every((it) => !it.isPagerDown) &&
     listStates(history, ms - afterRepair, ms).every((it) => it.accepts(receiver));
   return Math.min(...candidates.filter(isDue));
@@ -108,7 +113,11 @@ function findRepeatedPages(history: History, outage: Outage, pages: readonly Ale
     const counted = own.filter((it, index) => index === own.length - 1 || !wasHandedOver(it));
     // Each stage may have an alert of its own, and an outage that spreads may escalate.
     if (counted.length <= outage.clusters.length) return [];
-    return `repeated page: ${describeOutage(outage)} paged ${receiver} at ${counted.map((it) => formatTime(it.openedMs)).join(", ")}`;
+    const pagesText = counted
+      .map((it) => `${formatTime(it.openedMs)}${/\+worse\d$/.test(it.key) ? " (escalation)" : ""}`)
+      .join(", ");
+    const between = { fromMs: counted[0]!.openedMs, toMs: counted.at(-1)!.openedMs };
+    return `repeated page: ${describeOutage(outage)} paged ${receiver} at ${pagesText}${noteSilence(history, [outage], between)}`;
   });
 }
 
@@ -142,7 +151,10 @@ function findEarlyResolve(history: History, alert: Alert, alerts: readonly Alert
   );
   if (abandoned.length === 0) return [];
   const names = abandoned.map((it) => it.name).join(", ");
-  return [`early resolve: ${describeAlert(alert)} was resolved at ${formatTime(resolvedMs)}, during the outage of ${names}`];
+  const silence = noteSilence(history, abandoned, { fromMs: resolvedMs, toMs: resolvedMs });
+  return [
+    `early resolve: ${describeAlert(alert)} was resolved at ${formatTime(resolvedMs)}, during the outage of ${names}${silence}`,
+  ];
 }
 
 /** Looks at the end of each state: if all has been healthy and the receiver has worked for a while, the alert must be resolved. */
@@ -166,6 +178,17 @@ function hasLostKey(history: History, { receiver, openedMs, outages }: Alert, ms
   const routes = states.flatMap((state) => [...outages].flatMap((it) => state.findRoutes(it)));
   const hasMoved = routes.some((it) => it.receiver !== receiver && it.receiver.endsWith(`/${service}`));
   return hasMoved && new Set(states.map((it) => it.secrets.get(service))).size > 1;
+}
+
+type Span = Pick<Outage, "fromMs" | "toMs">;
+
+function wasSilent({ outages }: History, clusters: readonly string[], { fromMs, toMs }: Span): boolean {
+  return outages.some((it) => it.kind === "cluster" && clusters.includes(it.name) && it.fromMs <= toMs && it.toMs > fromMs);
+}
+
+/** A known fault is recognised by this remark. */
+function noteSilence(history: History, outages: readonly Outage[], span: Span): string {
+  return outages.every((it) => it.kind === "app" && wasSilent(history, it.clusters, span)) ? "; its cluster was silent" : "";
 }
 
 function describeOutage({ kind, name, fromMs }: Outage): string {

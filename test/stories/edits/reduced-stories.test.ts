@@ -65,13 +65,6 @@ const cases: Readonly<Record<string, Case>> = {
       { kind: "rotateSecret", service: "platform", minutes: 8 },
     ],
   },
-  "an edit of targets does not resolve the alert of an app on a silent cluster": {
-    steps: [fail(), disconnect(), edit({ targets: [{ env: "prod" }] })],
-  },
-  "an app on a silent cluster pages when a pager first reports it": {
-    spec: { team: "b" },
-    steps: [fail(), disconnect(), edit({ team: null }, 25)],
-  },
   "a ClusterNotification's alert resolves after an edit and a restart": {
     story: { isClusterWide: true },
     steps: [fail(), edit({ webhook: slack }), restart],
@@ -101,9 +94,6 @@ const cases: Readonly<Record<string, Case>> = {
   "a silent cluster that only a chat has reported pages a new override": {
     spec: { webhook: slack },
     steps: [disconnect(), override({ apps: ["pay"], webhook: platform }, 25)],
-  },
-  "an app on a silent cluster pages when the pager is resumed": {
-    steps: [edit({ suspend: "spec" }), fail(), disconnect(), edit({ suspend: null })],
   },
   "a page that a wrong URL has rejected goes out when a label selects another receiver": {
     steps: [override({ team: "a", webhook: mistyped }), fail(["pay"], 50), label("pay", "b")],

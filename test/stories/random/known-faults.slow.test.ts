@@ -3,6 +3,8 @@ import { deploysMs, startStory } from "../apps/agreement-story.ts";
 import { withOutages } from "../apps/faults.ts";
 import { apps, failsMs } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
+import { playStory } from "../edits/play-edits.ts";
+import type { Step } from "../edits/story.ts";
 import { playMishaps } from "../mishaps/play-mishaps.ts";
 import { release, type Shop, startShop } from "../mishaps/world.ts";
 import { chart, tags } from "../stages/world.ts";
@@ -27,6 +29,18 @@ async function setLabels(it: Shop, stages: Readonly<Record<string, string>>): Pr
 async function block(it: Shop): Promise<void> {
   it.setChartFault("serverDown");
   await it.merge("Cart", release("cart"), deploysMs);
+}
+
+/** Pay runs on c1, which is in the pager's target prod, and on c2, which is in none. */
+async function findAfterEdits(...steps: readonly Step[]): Promise<readonly string[]> {
+  const { findings } = await playStory({
+    seed: 1,
+    envs: { c1: "prod", c2: "edge" },
+    gitRepos: [{ name: "pay", apps: ["pay"], clusters: ["c1", "c2"], team: "a" }],
+    spec: { webhook: { preset: "pagerduty", service: "platform" }, targets: [{ env: "prod" }] },
+    steps,
+  });
+  return findings;
 }
 
 const noCluster = ["one GitRepo; dev is c1; prod is c2, c3", ...["c1", "c2", "c3"].map((it) => `${it} loses its label;`)];
@@ -195,6 +209,27 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     wrong: /🗑️ pay is uninstalled.* by author3/,
     finding: 'an author is blamed in the chat: {"text":"🗑️ pay is uninstalled · Raise pay by author4"',
     acts: ["the Bundle of pay is deleted;", ...blocked, "c2 loses its label;"],
+  },
+  "resolved-early-on-a-silent-cluster": {
+    play: () =>
+      findAfterEdits(
+        { kind: "fail", apps: ["pay"], clusters: ["c1"], minutes: 15 },
+        { kind: "disconnect", clusters: ["c1"], minutes: 55 },
+        { kind: "edit", name: "pager", change: { targets: [] }, minutes: 15 },
+      ),
+    wrong: /^early resolve: .* of pay; its cluster was silent$/m,
+    finding: "early resolve: an alert was resolved at 13:46:00, during the outage of pay; its cluster was silent",
+    acts: ["disconnect c1; 55 min", "edit pager: targets []; 15 min"],
+  },
+  "escalated-by-an-edit": {
+    play: () =>
+      findAfterEdits(
+        { kind: "fail", apps: ["pay"], clusters: ["c1", "c2"], minutes: 25 },
+        { kind: "labelCluster", cluster: "c2", env: "prod", minutes: 15 },
+      ),
+    wrong: /^repeated page: .* \(escalation\)$/m,
+    finding: "repeated page: the app pay, down since 12:35:00, paged us/platform at 12:45:05, 12:45:05, 13:00:00 (escalation)",
+    acts: ["fail pay on c1, c2; 25 min", "label c2 env=prod; 15 min"],
   },
 };
 

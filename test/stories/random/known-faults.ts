@@ -101,6 +101,17 @@ export const knownStoryFaults = {
       (story.startsWith("a GitRepo for each app") ? [story] : whileBlocked(story)).some((it) => it.includes("loses its label")) &&
       story.includes(`the Bundle of ${app} is deleted`),
   },
+  "resolved-early-on-a-silent-cluster": {
+    kind: "edits",
+    finding: /^(?:early resolve|repeated page): .*; its cluster was silent$/,
+    appliesTo: (story) => /^disconnect [^]*^(?:edit pager: targets|label c\d env=)/m.test(story),
+  },
+  "escalated-by-an-edit": {
+    kind: "edits",
+    finding: /^repeated page: the app (\w+), .* \(escalation\)/,
+    appliesTo: (story, [app]) =>
+      new RegExp(`^fail .*${app}.* on c\\d, c\\d[^]*^(?:edit pager: targets|label c\\d env=)`, "m").test(story),
+  },
 } satisfies Record<string, KnownFault>;
 
 /** The name of the known fault that a finding shows; null if it is a new one. */

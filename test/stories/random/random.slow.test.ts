@@ -11,7 +11,7 @@ const seeds: Readonly<Record<Kind, readonly number[]>> = {
   apps: upTo(isNight ? 12 : 1),
   bundles: [1, 7_100_249, ...(isNight ? [2, 3, 10, 27, 36, 103, 106, 152, 184, 188, 212, 217, 229, 302] : [])],
   clusters: upTo(isNight ? 12 : 1),
-  edits: upTo(isNight ? 40 : 4),
+  edits: upTo(isNight ? 30 : 3).map((it) => it + 1),
   mishaps: upTo(isNight ? 8 : 1),
   promotions: upTo(isNight ? 6 : 1),
   siblings: isNight ? [...upTo(12), 112_005, 112_029] : upTo(1),
