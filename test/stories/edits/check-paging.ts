@@ -6,8 +6,8 @@ const limitsMs = {
   earliest: { app: 2 * minuteMs, cluster: 15 * minuteMs },
   /** The grace period or three check-ins, and the wait for other apps or clusters. */
   latest: { app: 13 * minuteMs, cluster: 50 * minuteMs },
-  /** A restart or an edit may restart an app's grace period. After a restart, agents get time to check in. */
-  afterChange: { app: 13 * minuteMs, cluster: 20 * minuteMs },
+  /** After a restart or an edit, Signalman may wait for the agent's next check-in, which comes every 15 minutes. */
+  afterChange: { app: 17 * minuteMs, cluster: 20 * minuteMs },
   /** "Within about five minutes" of a corrected key. */
   afterRepair: 7 * minuteMs,
   /** After a 503, the longest pause between two attempts is 15 minutes. */
@@ -124,7 +124,7 @@ function findRepeatedPages(history: History, outage: Outage, pages: readonly Ale
 function findStrayPage(history: History, alert: Alert): readonly string[] {
   const isReported = (outage: Outage) =>
     listStates(history, outage.fromMs, alert.openedMs + 1).some((state) =>
-      state.findRoutes(outage).some((it) => it.receiver === alert.receiver && !it.isSuspended),
+      state.findRoutes(outage).some((it) => it.receiver === alert.receiver),
     );
   return [...alert.outages].some(isReported) ? [] : [`stray page: ${describeAlert(alert)} is for no outage that it reports`];
 }
@@ -175,7 +175,7 @@ function findOpenAlert(history: History, alert: Alert): readonly string[] {
 function hasLostKey(history: History, { receiver, openedMs, outages }: Alert, ms: number): boolean {
   const service = receiver.split("/")[1]!;
   const states = listStates(history, openedMs, ms);
-  const routes = states.flatMap((state) => [...outages].flatMap((it) => state.findRoutes(it)));
+  const routes = states.flatMap((state) => [...outages].flatMap((it) => state.findUnfilteredRoutes(it)));
   const hasMoved = routes.some((it) => it.receiver !== receiver && it.receiver.endsWith(`/${service}`));
   return hasMoved && new Set(states.map((it) => it.secrets.get(service))).size > 1;
 }

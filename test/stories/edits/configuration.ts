@@ -91,6 +91,13 @@ export function findRoutes(configuration: Configuration, { kind, name, clusters 
   );
 }
 
+export function removeFilters(configuration: Configuration): Configuration {
+  const base = configuration.specs.get(defaultName);
+  if (base === undefined) return configuration;
+  const { team: _team, isProductionOnly: _isProductionOnly, ...unfiltered } = base;
+  return { ...configuration, specs: new Map(configuration.specs).set(defaultName, unfiltered) };
+}
+
 function selectsAll({ apps, team }: Spec): boolean {
   return apps === undefined && team === undefined;
 }

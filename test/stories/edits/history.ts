@@ -13,6 +13,8 @@ export interface Outage extends Subject {
 export interface State {
   readonly fromMs: number;
   readonly findRoutes: (subject: Subject) => readonly Route[];
+  /** The routes if the default had no `when` and no selector. */
+  readonly findUnfilteredRoutes: (subject: Subject) => readonly Route[];
   /** False for a wrong URL, and while the Secret has a wrong key. */
   readonly accepts: (receiver: string) => boolean;
   /** The value of each Secret. A service's Secret has the service's name. */

@@ -91,6 +91,17 @@ const cases: Readonly<Record<string, Case>> = {
     spec: { targets: [{ env: "prod" }] },
     steps: [fail(), edit({ targets: [] }, 0.25), edit({ targets: [{ env: "prod" }] })],
   },
+  "a cluster's rejected page is not sent to another override that filters it out": {
+    story: { envs: { c1: "dev", c2: "prod" } },
+    spec: { team: "a", isProductionOnly: true },
+    steps: [
+      label("cart", "b", 1),
+      { kind: "create", name: "pager-two", spec: { team: "b", webhook: mistyped }, minutes: 1 },
+      disconnect(),
+      override({ apps: ["pay"], webhook: shop }),
+    ],
+    paged: [],
+  },
   "a silent cluster that only a chat has reported pages a new override": {
     spec: { webhook: slack },
     steps: [disconnect(), override({ apps: ["pay"], webhook: platform }, 25)],

@@ -3,7 +3,7 @@ import { treeOfFiles, workload } from "../../../simulator/world/fleet-tree-of-fi
 import { VirtualClock } from "../../../src/clock/virtual-clock.ts";
 import type { TeamHost } from "../pull-requests/team-host.ts";
 import { VirtualStage } from "../pull-requests/virtual-stage.ts";
-import { defaultName, findRoutes, type GitRepo, type Service, type Subject } from "./configuration.ts";
+import { defaultName, findRoutes, type GitRepo, removeFilters, type Service, type Subject } from "./configuration.ts";
 import { type History, minuteMs, type Outage } from "./history.ts";
 import { Notifications } from "./notifications.ts";
 import { Pager, urls } from "./pager.ts";
@@ -221,6 +221,7 @@ export class EditedWorld {
     this.#states.push({
       fromMs: this.nowMs,
       findRoutes: (subject) => findRoutes(configuration, subject),
+      findUnfilteredRoutes: (subject) => findRoutes(removeFilters(configuration), subject),
       accepts: (receiver) => !receiver.startsWith("mistyped/") && !broken.some((it) => receiver.endsWith(`/${it}`)),
       secrets: new Map(this.#secrets),
       isPagerDown: this.pager.isDown,
