@@ -92,7 +92,7 @@ const cases: Readonly<Record<string, Case>> = {
     steps: [fail(), edit({ targets: [] }, 0.25), edit({ targets: [{ env: "prod" }] })],
   },
   "a cluster's rejected page is not sent to another override that filters it out": {
-    story: { envs: { c1: "dev", c2: "prod" } },
+    story: { envs: { c1: "dev", c2: "prod" }, isClusterWide: true },
     spec: { team: "a", isProductionOnly: true },
     steps: [
       label("cart", "b", 1),
