@@ -3,11 +3,11 @@ import { treeOfFiles, workload } from "../../../simulator/world/fleet-tree-of-fi
 import { VirtualClock } from "../../../src/clock/virtual-clock.ts";
 import type { TeamHost } from "../pull-requests/team-host.ts";
 import { VirtualStage } from "../pull-requests/virtual-stage.ts";
-import { defaultName, findRoutes, type GitRepo, type Service, type Subject } from "./configuration.ts";
+import { defaultName, findRoutes, type GitRepo, removeFilters, type Service, type Subject } from "./configuration.ts";
 import { type History, minuteMs, type Outage } from "./history.ts";
 import { Notifications } from "./notifications.ts";
 import { Pager, urls } from "./pager.ts";
-import { type Act, describeAct, type Step, type Story } from "./story.ts";
+import { type Act, describeStep, type Step, type Story } from "./story.ts";
 
 export const services: readonly Service[] = ["platform", "shop", "payments"];
 
@@ -27,7 +27,7 @@ export class EditedWorld {
   readonly #states: History["states"][number][] = [];
   readonly #startsMs: number[] = [];
   readonly #notifications: Notifications;
-  readonly #secrets = new Map([["url", urls.eu]]);
+  readonly #secrets = new Map([["url", urls.secret]]);
   readonly #story: Story;
   #envs: Story["envs"];
   #gitRepos: Story["gitRepos"];
@@ -82,7 +82,7 @@ export class EditedWorld {
   async perform(step: Step): Promise<void> {
     if (step.kind === "fail") await this.#waitUntilStable(step.apps);
     if (step.isWhileStopped === true) this.stage.kill();
-    this.log.push({ ms: this.nowMs, text: describeAct(step) });
+    this.log.push({ ms: this.nowMs, text: describeStep(step) });
     this.#act(step);
     this.#recordState();
     if (step.isWhileStopped === true) await this.stage.pass(minuteMs);
@@ -221,7 +221,9 @@ export class EditedWorld {
     this.#states.push({
       fromMs: this.nowMs,
       findRoutes: (subject) => findRoutes(configuration, subject),
+      findUnfilteredRoutes: (subject) => findRoutes(removeFilters(configuration), subject),
       accepts: (receiver) => !receiver.startsWith("mistyped/") && !broken.some((it) => receiver.endsWith(`/${it}`)),
+      secrets: new Map(this.#secrets),
       isPagerDown: this.pager.isDown,
       isSuspended: this.#notifications.listRepairs().length > 0 || this.#gitRepos.some((it) => it.isMuted),
     });
