@@ -9,7 +9,7 @@ const upTo = (last: number) => Array.from({ length: last }, (_, index) => index 
 const seeds: Readonly<Record<Kind, readonly number[]>> = {
   alerts: isNight ? [...upTo(12), 112_107] : upTo(1),
   apps: upTo(isNight ? 12 : 1),
-  bundles: [1, 7_100_249, ...(isNight ? [2, 3, 10, 27, 36, 103, 106, 152, 184, 188, 212, 217, 229, 302] : [])],
+  bundles: [7_100_249, ...(isNight ? [1, 2, 3, 10, 27, 36, 103, 106, 152, 184, 188, 212, 217, 229, 302] : [])],
   clusters: upTo(isNight ? 12 : 1),
   edits: upTo(isNight ? 30 : 3).map((it) => it + 1),
   mishaps: upTo(isNight ? 8 : 1),
