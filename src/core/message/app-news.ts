@@ -42,6 +42,8 @@ export interface AppNews {
   readonly isReduced?: true | undefined;
   /** Set with an AppRecovered whose apps are ready again, while their resources still differ from git. */
   readonly isStillEdited?: true | undefined;
+  /** Set for a pager's resolve if the app was not seen to recover, and may now fail under another target or destination. */
+  readonly mayHaveMoved?: true | undefined;
   /** Set with AppRemoved. */
   readonly removal?: (typeof removals)[number] | undefined;
   /** A sentence that explains a message which has no failure. */

@@ -13,7 +13,7 @@ import { type Part, type Turn, joinsFor } from "./joining.ts";
 
 type Ending = Pick<Part, "stream" | "message">;
 
-/** How long the resolve of an app that is no longer reported waits for another stream to take over its alert. */
+/** How long the resolve of an app that may have moved waits for another stream to take over its alert. */
 const takeOverMs = 60_000;
 
 /** What becomes of a stored message that opens or ends an alert. An heir must have stored its share, or a crash loses the resolve. */
@@ -105,7 +105,8 @@ function mayEndAlert({ identity, orphanedFor, queue }: StreamState): boolean {
 
 /** True if the app may still fail at this pager, under another target or destination (reports/apps/moved-alerts.ts). */
 function mayBeTakenOver(state: DeliveryState, part: Part): boolean {
-  return part.message.appNews?.removal === "unreported" && streamsAtPager(state, part).some((it) => it.orphanedFor === "");
+  if (part.message.appNews?.mayHaveMoved !== true) return false;
+  return part.rule.targets.targets.length > 1 || streamsAtPager(state, part).some((it) => it.orphanedFor === "");
 }
 
 /** An app's own alerts all have one key. So a new one pages only after a copy of the last resolve has arrived. */

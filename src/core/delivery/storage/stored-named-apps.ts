@@ -90,6 +90,7 @@ export const storedAppNews = z.object({
   podFault: z.enum(podFaults).optional(),
   isReduced: z.literal(true).optional(),
   isStillEdited: z.literal(true).optional(),
+  mayHaveMoved: z.literal(true).optional(),
   removal: z.enum(removals).optional(),
   remark: text.optional(),
 } satisfies Shape<AppNews>);

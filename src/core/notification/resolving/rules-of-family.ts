@@ -23,10 +23,12 @@ export function workspaceRulesOf(family: Family, rulesOf: RulesOfChain): readonl
 
 /** One receiver of a destination's events about clusters. */
 export interface ClusterReceiver {
-  /** The override for some GitRepos that has this receiver; "" if the whole workspace has it. */
+  /** The override for some GitRepos that has this receiver; "" if the whole workspace has it. It names the streams. */
   readonly override: string;
   /** Its rules in the targets that ask for clusters, suspended ones included. Never empty. */
   readonly rules: readonly Rule[];
+  /** True for the destination's receiver on the highest level. */
+  readonly isFirst: boolean;
   /** True if no level of it selects only some of the namespace's GitRepos. */
   readonly selectsAll: boolean;
 }
@@ -49,7 +51,7 @@ export function clusterReceiversOf(family: Family, rulesOf: RulesOfChain, namesp
       if (rules.every((it) => served.has(placeOf(it)))) continue;
       for (const rule of rules) if (!rule.suspended) served.add(placeOf(rule));
       const receivers = byDestination.get(name) ?? [];
-      receivers.push({ override, rules, selectsAll: override === "" && coversAll });
+      receivers.push({ override, rules, isFirst: receivers.length === 0, selectsAll: override === "" && coversAll });
       byDestination.set(name, receivers);
     }
   }

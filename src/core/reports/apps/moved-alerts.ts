@@ -3,8 +3,9 @@ import { type Part, newAlert } from "../../delivery/sending/joining.ts";
 import { type SharedAlert, noteSharedAlert } from "../../delivery/stream/siblings.ts";
 import { type DeliveryState, markUnsaved } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
-import { isAppStream } from "../../delivery/stream/told-apps.ts";
+import { isAppStream, recordKeyOf } from "../../delivery/stream/told-apps.ts";
 import { isWebhook } from "../../destination/kinds.ts";
+import { shortHash } from "../../fleet/short-hash.ts";
 import { alertKeysOf } from "./alert-keys.ts";
 import type { AppChange } from "./app-pass.ts";
 import { appRecordsOf, unsettledIn } from "./app-records.ts";
@@ -16,11 +17,26 @@ export interface Opening extends Part {
   readonly changes: readonly AppChange[];
 }
 
+/** True if the failure ends only because the app, or a cluster on which it has failed, has left the stream. */
+export function mayHaveMoved({ before, after, pass, details }: AppChange): boolean {
+  if (details?.removal === "unreported") return true;
+  const present = new Set(
+    pass
+      ?.bundleOf(recordKeyOf(after))
+      ?.clusters()
+      .map((it) => shortHash(it.key)),
+  );
+  return pass !== undefined && before?.record.failure?.clusters?.some((it) => !present.has(it)) === true;
+}
+
 /** The alert that is open at the pager for this outage; undefined if there is none. */
 export function takeOverAlert(state: DeliveryState, opening: Opening): SharedAlert | undefined {
   const { config } = opening.rule;
   // An issue belongs to the thread of one stream.
   if (!isWebhook(config) || config.followUp !== null) return undefined;
+  // The app has come back before its resolve was sent.
+  const own = alertOfWaitingEnd(opening.stream, opening);
+  if (own !== undefined) return own;
   for (const former of streamsAtPager(state, opening).filter((it) => isAppStream(it.identity))) {
     const alert = alertOfWaitingEnd(former, opening) ?? shareOpenAlert(state, former, opening);
     if (alert !== undefined) return { ...alert, escalations: undefined };
@@ -35,8 +51,8 @@ export function avoidTakenKey(state: DeliveryState, part: Part): SharedAlert | u
 }
 
 function alertOfWaitingEnd({ queue, front }: StreamState, opening: Opening): SharedAlert | undefined {
-  const { removal, cause, alertKey, harm, listed = [] } = queue[0]?.appNews ?? {};
-  if (removal !== "unreported" || cause === undefined || front.leftMs > 0) return undefined;
+  const { cause, alertKey, harm, listed = [], mayHaveMoved: isOpen } = queue[0]?.appNews ?? {};
+  if (isOpen !== true || cause === undefined || front.leftMs > 0) return undefined;
   const isEnded = ({ after }: AppChange) =>
     after.failure?.harm === harm && listed.some((it) => it.bundle === after.identity.bundle);
   return opening.changes.every(isEnded) ? { ...newAlert(opening, alertKey), id: cause } : undefined;

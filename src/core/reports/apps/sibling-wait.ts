@@ -13,7 +13,7 @@ import type { Batch, Gathering } from "./batches.ts";
 import { deployedCommitOf, prospectKey, sharedCauseOf } from "./outlook.ts";
 import { escalated } from "../../app/extent.ts";
 import { isPager } from "../../destination/receiver.ts";
-import { type Opening, avoidTakenKey, takeOverAlert } from "./moved-alerts.ts";
+import { type Opening, avoidTakenKey, mayHaveMoved, takeOverAlert } from "./moved-alerts.ts";
 
 /** The longest wait for siblings. With storing and sending, a message is at most a minute later, and a page 15 s. */
 const waitMaxMs = { message: 58_000, alert: 11_000 };
@@ -36,7 +36,7 @@ interface Queued {
 }
 
 /** Notes whom a message may wait for, and which alert it shares. Returns the fields by which siblings know each copy of it. */
-export function meetSiblings(appRecords: AppRecords, queued: Queued): readonly Partial<Pick<AppNews, "cause" | "alertKey">>[] {
+export function meetSiblings(appRecords: AppRecords, queued: Queued): readonly Partial<AppNews>[] {
   const { state, rule } = appRecords;
   const { stream, message, opensAlert, beganMs = message.createdMs } = queued;
   const joins = joinsOf(rule.config);
@@ -49,8 +49,9 @@ export function meetSiblings(appRecords: AppRecords, queued: Queued): readonly P
   const asShared = () => stream.sharedAlert ?? newAlert(part, message.appNews?.alertKey);
   if (joins === "alert" && queued.isWorse)
     noteSharedAlert(stream, { ...asShared(), escalations: escalated(stream.sharedAlert?.escalations) });
+  if (isPager(rule.config) && message.endsFailure === true && queued.batch.changes.some(mayHaveMoved))
+    return keysOf(asShared()).map((it) => ({ ...it, mayHaveMoved: true }));
   if (stream.sharedAlert !== undefined) return keysOf(stream.sharedAlert).slice(message.endsFailure === true ? 0 : -1);
-  if (isPager(rule.config) && message.appNews?.removal === "unreported") return [{ cause: asShared().id }];
   return [joins === "message" ? { cause: wait?.cause } : {}];
 }
 

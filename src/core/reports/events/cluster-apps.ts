@@ -11,7 +11,6 @@ import { withAppNames } from "../../state/app-names.ts";
 import type { AppsByGitRepo, Departure } from "../../state/cluster-watch.ts";
 import type { CoreState } from "../../state/core-state.ts";
 import type { Stage } from "../../verdict/stage.ts";
-import { ruleOn } from "./cluster-receivers.ts";
 
 /** Returns a function that finds a cluster's apps. It reads each GitRepo once, however many clusters are asked for. */
 export function findingApps(state: CoreState, now: number): (cluster: ClusterRecord) => AppsByGitRepo {
@@ -40,6 +39,15 @@ function appsByCluster(state: CoreState, uid: string, now: number): ReadonlyMap<
   };
   const byCluster = Map.groupBy([...bundleDeployments.values(), ...state.losses.deploymentsOf(uid, now)], clusterKeyOf);
   return new Map([...byCluster].map(([key, own]) => [key, own.map((it) => identityOf(it.bundleName))]));
+}
+
+/** The rule of the target that has the cluster. */
+export function ruleOn(
+  { clusterClaims, inventory }: CoreState,
+  { rules, cluster }: { readonly rules: readonly Rule[]; readonly cluster: ClusterRecord },
+  now: number,
+): Rule | undefined {
+  return rules.find((it) => it.target === clusterClaims.targetOf(it.targets, { cluster, inventory }, now));
 }
 
 /** An app, and the rule by which its own events are sent. */

@@ -1,3 +1,4 @@
+import { lacksPage } from "../../delivery/stream/alerted.ts";
 import { isCleanup } from "../../delivery/stream/cleanup-identity.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
 import { markUnsaved, openStream } from "../../delivery/stream/state.ts";
@@ -12,8 +13,7 @@ import type { Rule } from "../../notification/rule.ts";
 import { clusterEvents } from "../../notification/schema/destination-events.ts";
 import type { Departure } from "../../state/cluster-watch.ts";
 import type { CoreState } from "../../state/core-state.ts";
-import { type ReportedApp, findingApps, sortByReceiver } from "./cluster-apps.ts";
-import { receiversIn, ruleOn } from "./cluster-receivers.ts";
+import { type ReportedApp, findingApps, ruleOn, sortByReceiver } from "./cluster-apps.ts";
 import { composeClusterMessage, isBack, isNewSilence, reportEnd, reportSilence, withFilterOfApps } from "./cluster-stream.ts";
 import { leaveOthers } from "./left-clusters.ts";
 import { clusterIdentity, clusterIn, isOfCluster, watchIdentity } from "./news-identity.ts";
@@ -36,7 +36,7 @@ interface Pass {
   /** The keys of the streams that have a cluster and a rule. */
   readonly open: Set<string>;
   /** By `seenKey`: the destinations that have watched clusters before this pass, and the silences that they have got. */
-  readonly seen: ReadonlySet<string>;
+  readonly seen: ReadonlyMap<string, readonly StreamState[]>;
   readonly appsOn: (cluster: ClusterRecord) => Apps;
   /** The clusters of one workspace, and those of them that are away or have a stream. */
   readonly hearings: readonly Hearing[];
@@ -59,7 +59,7 @@ export function reportClusters(state: CoreState, { workspaces, departures }: Che
   const followed = new Set(streams.map((it) => clusterIn(it.identity).name));
   const isRead = ({ identity, acknowledged }: StreamState) =>
     clusterIn(identity).name === "" || acknowledged?.event === "ClusterOffline";
-  const seen = new Set(streams.filter(isRead).map(({ identity }) => seenKey(identity, clusterIn(identity).name)));
+  const seen = Map.groupBy(streams.filter(isRead), ({ identity }) => seenKey(identity, clusterIn(identity).name));
   for (const [namespace, hearings] of workspaces) {
     const concerned = hearings.filter((it) => it.state !== "heard" || followed.has(it.cluster.name));
     for (const receivers of activeReceiversIn(state, namespace))
@@ -78,9 +78,9 @@ function sortApps(state: CoreState, onCluster: Departure, now: number): Apps {
 }
 
 /** For each destination, its receivers with the rules that are active. */
-function activeReceiversIn(state: CoreState, namespace: string): readonly (readonly ClusterReceiver[])[] {
+function activeReceiversIn({ notifications }: CoreState, namespace: string): readonly (readonly ClusterReceiver[])[] {
   const isActive = (rule: Rule) => !rule.suspended && clusterEvents.some((type) => mayAskFor(rule, { type }));
-  return receiversIn(state, namespace).map((receivers) =>
+  return notifications.resolution.clusterReceiversOf(namespace).map((receivers) =>
     receivers.flatMap((receiver) => {
       const rules = receiver.rules.filter(isActive);
       return rules.length === 0 ? [] : { ...receiver, rules };
@@ -129,8 +129,7 @@ function reportToDestination(
     const { cluster } = hearing;
     for (const { receiver, rule, identity } of streamsOn(state, { receivers, cluster }, now)) {
       const known = state.delivery.streams.get(streamKey(identity));
-      // A further receiver still gets a silence that has reached none of the destination's receivers.
-      const isFirstPass = fresh.has(receiver) && (!seen.has(seenKey(identity)) || seen.has(seenKey(identity, cluster.name)));
+      const isFirstPass = fresh.has(receiver) && !isUndelivered(seen, { identity, rule, cluster });
       const isSilent = (isSilentFor(rule, hearing) || (isFirstPass && hearing.state === "unproven")) && !isAllowed(hearing, rule);
       if (known === undefined && (!isSilent || count >= limits.newsStreamsMax)) continue;
       const apps = isSilent && isNewSilence(known, rule) ? appsToName(state, { receiver, rule, apps: appsOn(cluster) }) : null;
@@ -147,6 +146,14 @@ function reportToDestination(
   return effects;
 }
 
+/** True if a new receiver must get a silence from before its time: its destination has watched, and has not delivered it. */
+function isUndelivered(
+  seen: Pass["seen"],
+  { identity, rule, cluster }: Omit<Receiving, "receiver"> & { cluster: ClusterRecord },
+): boolean {
+  return seen.has(seenKey(identity)) && (seen.get(seenKey(identity, cluster.name)) ?? []).every((it) => lacksPage(it, rule));
+}
+
 /** Only a joined message gains from naming a cluster early. */
 function isSilentFor(rule: Rule, { state, isEarly }: Hearing): boolean {
   return state === "silent" && (isEarly !== true || joinsOfNews(rule) !== undefined);
@@ -157,7 +164,7 @@ function appsToName(state: CoreState, { receiver, rule, apps }: Omit<Receiving, 
   const reported = apps.reportedBy(rule);
   const isOnlyForClusters = [...rule.events].every((event) => clusterEvents.some((it) => it === event));
   // This shard does not see the apps of the others.
-  const mayHaveUnseenApps = apps.isEmpty && receiver.override === "" && state.gitReposElsewhere.size > 0;
+  const mayHaveUnseenApps = apps.isEmpty && receiver.isFirst && state.gitReposElsewhere.size > 0;
   return reported.length > 0 || receiver.selectsAll || isOnlyForClusters || mayHaveUnseenApps ? reported : null;
 }
 

@@ -14,7 +14,7 @@ import type { CoreState } from "../../state/core-state.ts";
 import { ruleForEnd } from "../../state/former-rule.ts";
 import { isRuleOf } from "../../state/rule-for-deleted-git-repo.ts";
 import { orphan } from "../commits/orphan.ts";
-import { receiversIn, ruleOn } from "./cluster-receivers.ts";
+import { ruleOn } from "./cluster-apps.ts";
 import { composeClusterMessage, isBack, knowsSilence, reportEnd } from "./cluster-stream.ts";
 import { clusterIn, isOfCluster, watchSubject } from "./news-identity.ts";
 import type { Hearing } from "./silences.ts";
@@ -105,8 +105,8 @@ function endUnseen(state: CoreState, stream: StreamState, now: number): Delivery
 }
 
 /** The rules of the stream's receiver, in each target. */
-function rulesFor(state: CoreState, identity: StreamIdentity): readonly Rule[] {
-  const receivers = receiversIn(state, identity.gitRepoNamespace).flat();
+function rulesFor({ notifications }: CoreState, identity: StreamIdentity): readonly Rule[] {
+  const receivers = notifications.resolution.clusterReceiversOf(identity.gitRepoNamespace).flat();
   const own = receivers.filter((it) => it.override === clusterIn(identity).override).flatMap((it) => it.rules);
   return own.filter((it) => isRuleOf(it, { ...identity, target: it.target }));
 }
