@@ -259,6 +259,8 @@ function takeGitRepo(state: CoreState, uid: string, now: number): void {
 function recheckSiblings(state: CoreState, before: GitRepoRecord | null, after: GitRepoRecord | null): void {
   if (!state.isSynced || hasSameRules(before, after)) return;
   forgetAppNames(state, before, after);
+  // Another receiver may now report an app of a silent cluster.
+  touchClusters(state);
   for (const gitRepo of [before, after].filter((it) => it !== null)) {
     recheckRules(state, gitRepo);
     touchGitRepos(state, siblingsOf(state, gitRepo));

@@ -113,6 +113,21 @@ const cases: Readonly<Record<string, Case>> = {
     spec: { team: "b", webhook: shop },
     steps: [override({ apps: ["pay"], webhook: { preset: "pagerduty", service: "platform" } }), disconnect()],
   },
+  "an override that selects more than its default pages once for a cluster": {
+    story: { isClusterWide: true },
+    spec: { team: "a" },
+    steps: [label("cart", "b", 1), override({ webhook: shop }), disconnect()],
+    paged: ["eu/shop"],
+  },
+  "a silent cluster pages when a label gives one of its apps to the pager": {
+    spec: { team: "b" },
+    steps: [disconnect(), label("pay", "b", 25)],
+  },
+  "two alerts of one GitRepo that move to another target do not page again": {
+    story: { gitRepos: [{ name: "house", apps: four, clusters: ["c1", "c2"], team: "a" }] },
+    spec: { targets: [{ env: "edge" }] },
+    steps: [fail(four), recover(["mail"], 25), fail(["mail"]), move("edge")],
+  },
 };
 
 test.each(Object.entries(cases))("%s", async (_, { spec, story, steps, paged = ["us/platform"] }) => {

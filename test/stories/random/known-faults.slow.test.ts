@@ -231,6 +231,18 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     finding: "repeated page: the app pay, down since 12:35:00, paged us/platform at 12:45:05, 12:45:05, 13:00:00 (escalation)",
     acts: ["fail pay on c1, c2; 25 min", "label c2 env=prod; 15 min"],
   },
+  "paged-for-silences-that-are-over": {
+    play: () =>
+      findAfterEdits(
+        { kind: "stopPager", minutes: 1 },
+        { kind: "disconnect", clusters: ["c1"], minutes: 55 },
+        { kind: "reconnect", clusters: ["c1"], minutes: 5 },
+        { kind: "disconnect", clusters: ["c1"], minutes: 55 },
+      ),
+    wrong: /^repeated page: the cluster c1/m,
+    finding: "repeated page: the cluster c1, down since 13:36:00, paged us/platform at 14:35:00, 14:35:00",
+    acts: ["the pager answers 503; 1 min", "reconnect c1; 5 min", "disconnect c1; 55 min"],
+  },
 };
 
 test.each(Object.entries(shown))("the story %s is expected to fail", async (_, { play, wrong }) => {

@@ -112,6 +112,13 @@ export const knownStoryFaults = {
     appliesTo: (story, [app]) =>
       new RegExp(`^fail .*${app}.* on c\\d, c\\d[^]*^(?:edit pager: targets|label c\\d env=)`, "m").test(story),
   },
+  "paged-for-silences-that-are-over": {
+    kind: "edits",
+    finding: /^repeated page: the cluster (\w+), .* at (\S+), \2/,
+    appliesTo: (story, [cluster]) =>
+      /wrong key|answers 503|mistyped/.test(story) &&
+      new RegExp(`^reconnect .*${cluster}[^]*^disconnect .*${cluster}`, "m").test(story),
+  },
 } satisfies Record<string, KnownFault>;
 
 /** The name of the known fault that a finding shows; null if it is a new one. */

@@ -67,10 +67,10 @@ export function streamsAtPager(state: DeliveryState, { stream, rule }: Pick<Part
   const ownKey = streamKey({ ...stream.identity, subject: "" });
   const isOfRule = ({ key, identity }: StreamState) => (key === ownKey || key.startsWith(`${ownKey}:`)) && !isCleanup(identity);
   const others = streamsNamed(state, gitRepoNameOf(stream)).filter((it) => !isOfRule(it) && maySend(it));
-  // After a restart, a stream whose target is gone has no rule yet.
+  // A stream may have another receiver by now, or no rule yet after a restart.
   const hasPagedThere = ({ alerted = [] }: StreamState) =>
     alerted.some((it) => JSON.stringify(it.pager) === JSON.stringify(rule.pager));
-  return others.filter((it) => (it.rule === null ? hasPagedThere(it) : isSameReceiver(it.rule.config, rule.config)));
+  return others.filter((it) => (it.rule !== null && isSameReceiver(it.rule.config, rule.config)) || hasPagedThere(it));
 }
 
 function findHolder(state: DeliveryState, { stream, message }: Ending, matches: (holder: StreamState) => boolean) {

@@ -2,7 +2,7 @@ import { type Change, changeStream } from "./change.ts";
 
 /**
  * removed: the GitRepo is gone · vacant: it has no cluster in the target · moved: another shard has it · suspended: it is
- * suspended · unreported: the Notification, destination or target is gone · muted: the rule is suspended or invalid.
+ * suspended · unreported: the Notification, destination or target is gone · muted: the rule is suspended or was never valid.
  */
 export type Orphaned = "removed" | "vacant" | "moved" | "unreported" | "muted" | "suspended";
 

@@ -42,12 +42,12 @@ export function clusterReceiversOf(family: Family, rulesOf: RulesOfChain, namesp
   // An override can select GitRepos that its default does not, and then applies alone.
   const alone = coversAll ? [] : rulesByOverride({ ...family, top: [] }, rulesOf);
   const lists = [...rulesByOverride(family, rulesOf), ...alone.map((it) => ({ ...it, override: `${it.override}+alone` }))];
-  const nameOf = ({ notification, destination }: Rule) => `${notification.kind}/${destination}`;
-  const placeOf = (rule: Rule) => JSON.stringify([nameOf(rule), rule.target, addressOf(rule.config)]);
+  const placeOf = ({ destination, target, targets, config }: Rule) =>
+    JSON.stringify([destination, target, targets.targets.map((it) => it.match), addressOf(config)]);
   const [byDestination, served] = [new Map<string, ClusterReceiver[]>(), new Set<string>()];
   for (const { override, rules: all } of lists) {
     const asking = all.filter(({ events }) => clusterEvents.some((it) => events.has(it)));
-    for (const [name, rules] of Map.groupBy(asking, nameOf)) {
+    for (const [name, rules] of Map.groupBy(asking, (it) => it.destination)) {
       if (rules.every((it) => served.has(placeOf(it)))) continue;
       for (const rule of rules) if (!rule.suspended) served.add(placeOf(rule));
       const receivers = byDestination.get(name) ?? [];

@@ -81,8 +81,9 @@ export function sortByReceiver(
       .filter((it) => passesFilter(state, cluster, it));
 }
 
-function receiverName({ notification: { kind, namespace, name }, destination, config }: Rule): string {
-  return [kind, namespace, name, destination, addressOf(config)].join("/");
+/** An override that applies without its default has that one's name, but may be of another kind. */
+function receiverName({ notification, destination, config }: Rule): string {
+  return [notification.name, destination, addressOf(config)].join("/");
 }
 
 function passesFilter(state: CoreState, cluster: ClusterRecord, { app, rule }: ReportedApp): boolean {

@@ -69,8 +69,8 @@ export function reportClusters(state: CoreState, { workspaces, departures }: Che
 }
 
 /** The same for all receivers of a destination. */
-function seenKey(identity: StreamIdentity, clusterName = ""): string {
-  return streamKey({ ...identity, subject: clusterName });
+function seenKey({ notification, destination, gitRepoNamespace }: StreamIdentity, clusterName = ""): string {
+  return [notification.name, destination, gitRepoNamespace, clusterName].join("/");
 }
 
 function sortApps(state: CoreState, onCluster: Departure, now: number): Apps {
