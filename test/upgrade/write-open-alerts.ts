@@ -22,11 +22,24 @@ const pagingAll = (more = {}) => ({
   pagerduty: shipped("pagerduty"),
   checker: filteredPager(),
 });
+/** Each of two overrides adds a pager of the same name. */
+function pagingByTeam() {
+  const [pager] = shipped("pagerduty").destinations;
+  const override = (gitRepo: string, url: string) => ({
+    overrides: "slack",
+    gitRepos: { names: [gitRepo] },
+    destinations: [{ ...pager, webhook: { ...pager?.webhook, url: `https://receiver.example.com/${url}` } }],
+  });
+  const { team, slack } = pagingAll();
+  return { team, slack, house: override("house", "pagerduty"), tools: override("tools", "tools") };
+}
+
 const files = [
   [`open-alerts/${version}`, playFailures, pagingAll()],
   [`open-alerts/${version}-with-targets`, playFailures, pagingAll({ targets })],
   [`blocked/${version}`, playBlocks, pagingAll()],
   [`silent-clusters/${version}`, playSilences, pagingAll()],
+  [`silent-clusters/${version}-with-overrides`, playSilences, pagingByTeam()],
   [`guessed-stages/${version}`, playOutages, pagingProduction()],
 ] as const;
 

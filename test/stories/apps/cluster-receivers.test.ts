@@ -103,6 +103,13 @@ test.each([
   expect(named(it, "one")).toEqual([...expected, "cart"]);
 });
 
+test("a suspended default with a selector also suspends an override that lists only the events of clusters", async () => {
+  const all = { gitRepos: { names: ["cart"] }, suspend: true, destinations: [chat("all")] };
+  await using it = await start({ all, cart: override("cart", chat("one", { events: ["ClusterOffline"] })) });
+  await silence(it, "c2");
+  expect([named(it, "all"), named(it, "one")]).toEqual([[], []]);
+});
+
 test("an override for a GitRepo that its default does not select gets that GitRepo's clusters", async () => {
   await using it = await start({ pay: override("pay", pager("two")) });
   await it.stage.notify("all", { gitRepos: { names: ["cart"] }, destinations: [pager("all")] }, "");

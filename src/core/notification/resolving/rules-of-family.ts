@@ -1,5 +1,5 @@
 import { addressOf } from "../../destination/receiver.ts";
-import type { Rule } from "../rule.ts";
+import type { EventType, Rule } from "../rule.ts";
 import { coversNamespace, selectsAll } from "./match.ts";
 import { clusterEvents } from "../schema/destination-events.ts";
 import { type Chain, type Family, overrideChains, winningChain, workspaceChain } from "./chains.ts";
@@ -29,9 +29,12 @@ export interface ClusterReceiver {
   readonly rules: readonly Rule[];
   /** True for the destination's receiver on the highest level. */
   readonly isFirst: boolean;
-  /** True if no level of it selects only some of the namespace's GitRepos. */
-  readonly selectsAll: boolean;
+  /** True if it also gets the clusters without any of its apps: it selects all GitRepos, or lists only the events of clusters. */
+  readonly getsAll: boolean;
 }
+
+/** No name of a Notification has a "+". */
+const aloneSuffix = "+alone";
 
 /**
  * The receivers of a namespace's clusters, in one list for each destination. An override for some GitRepos adds a receiver if it
@@ -41,21 +44,27 @@ export function clusterReceiversOf(family: Family, rulesOf: RulesOfChain, namesp
   const coversAll = workspaceChain(family).every((it) => selectsAll(it) && coversNamespace(it, namespace));
   // An override can select GitRepos that its default does not, and then applies alone.
   const alone = coversAll ? [] : rulesByOverride({ ...family, top: [] }, rulesOf);
-  const lists = [...rulesByOverride(family, rulesOf), ...alone.map((it) => ({ ...it, override: `${it.override}+alone` }))];
+  const lists = [...rulesByOverride(family, rulesOf), ...alone.map((it) => ({ ...it, override: it.override + aloneSuffix }))];
   const placeOf = ({ destination, target, targets, config }: Rule) =>
     JSON.stringify([destination, target, targets.targets.map((it) => it.match), addressOf(config)]);
   const [byDestination, served] = [new Map<string, ClusterReceiver[]>(), new Set<string>()];
   for (const { override, rules: all } of lists) {
-    const asking = all.filter(({ events }) => clusterEvents.some((it) => events.has(it)));
+    const asking = all.filter((it) => [...it.events].some(isClusterEvent));
     for (const [name, rules] of Map.groupBy(asking, (it) => it.destination)) {
       if (rules.every((it) => served.has(placeOf(it)))) continue;
       for (const rule of rules) if (!rule.suspended) served.add(placeOf(rule));
+      const isOnlyForClusters = rules.every((it) => [...it.events].every(isClusterEvent));
+      const getsAll = (override === "" && coversAll) || (isOnlyForClusters && !override.endsWith(aloneSuffix));
       const receivers = byDestination.get(name) ?? [];
-      receivers.push({ override, rules, isFirst: receivers.length === 0, selectsAll: override === "" && coversAll });
+      receivers.push({ override, rules, isFirst: receivers.length === 0, getsAll });
       byDestination.set(name, receivers);
     }
   }
   return [...byDestination.values()];
+}
+
+function isClusterEvent(event: EventType): boolean {
+  return clusterEvents.some((it) => it === event);
 }
 
 /** The rules of the whole workspace under the name "", and then those of each override for some GitRepos. */

@@ -162,10 +162,9 @@ function isSilentFor(rule: Rule, { state, isEarly }: Hearing): boolean {
 /** The apps that the receiver reports; null if it reports none of them, and does not get every cluster. */
 function appsToName(state: CoreState, { receiver, rule, apps }: Omit<Receiving, "identity"> & { apps: Apps }) {
   const reported = apps.reportedBy(rule);
-  const isOnlyForClusters = [...rule.events].every((event) => clusterEvents.some((it) => it === event));
   // This shard does not see the apps of the others.
   const mayHaveUnseenApps = apps.isEmpty && receiver.isFirst && state.gitReposElsewhere.size > 0;
-  return reported.length > 0 || receiver.selectsAll || isOnlyForClusters || mayHaveUnseenApps ? reported : null;
+  return reported.length > 0 || receiver.getsAll || mayHaveUnseenApps ? reported : null;
 }
 
 /** Reports a cluster that has left with apps, or whose silence was reported. */
