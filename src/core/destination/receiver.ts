@@ -22,8 +22,12 @@ export function isPager(config: DestinationConfig): boolean {
   return known;
 }
 
-/** True if a resolve at one destination also serves the other. A pager's body makes its keys, so it must be the same too. */
+/** True if a resolve at one destination also serves the other. A pager's body makes its keys, so those lines must be the same too. */
 export function isSameReceiver(one: DestinationConfig, other: DestinationConfig): boolean {
-  const bodyOf = (config: DestinationConfig) => (isWebhook(config) && isPager(config) ? config.body : "");
-  return addressOf(one) === addressOf(other) && bodyOf(one) === bodyOf(other);
+  return addressOf(one) === addressOf(other) && keyLinesOf(one) === keyLinesOf(other);
+}
+
+function keyLinesOf(config: DestinationConfig): string {
+  const lines = templatesReading("alertKey", config).flatMap((it) => it.split("\n"));
+  return lines.flatMap((it) => (it.includes("alertKey") ? it.trim() : [])).join("\n");
 }

@@ -123,7 +123,8 @@ test("a stage that loses its last cluster, or is taken out, ends its alerts and 
     "🗑️ wiki is no longer reported in prod; its alert is closed · The stage is gone, or has no clusters for it",
   ]);
   await it.stage.notify("pagerduty", { ...shipped("pagerduty"), targetsFrom: undefined });
-  expect(it.openAlerts()).toEqual(["/wiki"]);
+  // The pager has reported wiki all along, so its first alert stays open.
+  expect([it.openAlerts(), it.alerts.length]).toEqual([["prod/wiki"], 1]);
 });
 
 test("a change of one stage's values is nothing for the other", async () => {

@@ -175,12 +175,12 @@ test("if the typo is in the stages themselves, the last valid ones count. Withou
   it.stage.applyNotification("team", misspelt);
   await it.stage.restart(failsMs);
   // Without its targets the pager reports all clusters together, and their labels still let a failure pass its filter.
-  expect([pages(it), it.gauge()]).toEqual([["trigger /pay"], ["prod pay down"]]);
+  expect([pages(it), it.gauge()]).toEqual([["trigger prod/pay"], ["prod pay down"]]);
   await it.stage.notify("team", it.spec);
-  expect([pages(it), it.gauge()]).toEqual([["resolve /pay"], ["prod pay down"]]);
+  expect([pages(it), it.gauge()]).toEqual([[], ["prod pay down"]]);
   it.setHealthy("pay", "c2", true);
   await it.pass();
-  expect(pages(it)).toEqual(["resolve prod/pay"]);
+  expect([pages(it), it.alerts.length]).toEqual([["resolve prod/pay"], 1]);
 });
 
 test.each(["targetsFrom", "targets"])(
