@@ -36,7 +36,7 @@ interface Pass {
   /** The keys of the streams that have a cluster and a rule. */
   readonly open: Set<string>;
   /** By `seenKey`: the destinations that have watched clusters before this pass, and the silences that they have got. */
-  readonly seen: ReadonlyMap<string, readonly StreamState[]>;
+  readonly seen: () => ReadonlyMap<string, readonly StreamState[]>;
   readonly appsOn: (cluster: ClusterRecord) => Apps;
   /** The clusters of one workspace, and those of them that are away or have a stream. */
   readonly hearings: readonly Hearing[];
@@ -57,15 +57,19 @@ export function reportClusters(state: CoreState, { workspaces, departures }: Che
   const effects = departures.flatMap((it) => reportDeparture(state, it, now));
   const streams = [...state.delivery.streams.values()].filter((it) => isOfCluster(it.identity) && !isCleanup(it.identity));
   const followed = new Set(streams.map((it) => clusterIn(it.identity).name));
-  const isRead = ({ identity, acknowledged }: StreamState) =>
-    clusterIn(identity).name === "" || acknowledged?.event === "ClusterOffline";
-  const seen = Map.groupBy(streams.filter(isRead), ({ identity }) => seenKey(identity, clusterIn(identity).name));
+  let grouped: ReturnType<Pass["seen"]> | undefined;
+  const seen = () => (grouped ??= groupSeen(streams));
   for (const [namespace, hearings] of workspaces) {
     const concerned = hearings.filter((it) => it.state !== "heard" || followed.has(it.cluster.name));
     for (const receivers of activeReceiversIn(state, namespace))
       effects.push(...reportToDestination(state, { open, seen, appsOn, hearings, concerned, receivers }, now));
   }
   return [...effects, ...leaveOthers(state, { open, workspaces }, now)];
+}
+
+function groupSeen(streams: readonly StreamState[]): ReadonlyMap<string, readonly StreamState[]> {
+  const seen = streams.filter((it) => clusterIn(it.identity).name === "" || it.acknowledged?.event === "ClusterOffline");
+  return Map.groupBy(seen, ({ identity }) => seenKey(identity, clusterIn(identity).name));
 }
 
 /** The same for all receivers of a destination. */
@@ -129,7 +133,7 @@ function reportToDestination(
     const { cluster } = hearing;
     for (const { receiver, rule, identity } of streamsOn(state, { receivers, cluster }, now)) {
       const known = state.delivery.streams.get(streamKey(identity));
-      const isFirstPass = fresh.has(receiver) && !isUndelivered(seen, { identity, rule, cluster });
+      const isFirstPass = fresh.has(receiver) && !isUndelivered(seen(), { identity, rule, cluster });
       const isSilent = (isSilentFor(rule, hearing) || (isFirstPass && hearing.state === "unproven")) && !isAllowed(hearing, rule);
       if (known === undefined && (!isSilent || count >= limits.newsStreamsMax)) continue;
       const apps = isSilent && isNewSilence(known, rule) ? appsToName(state, { receiver, rule, apps: appsOn(cluster) }) : null;
@@ -148,7 +152,7 @@ function reportToDestination(
 
 /** True if a new receiver must get a silence from before its time: its destination has watched, and has not delivered it. */
 function isUndelivered(
-  seen: Pass["seen"],
+  seen: ReturnType<Pass["seen"]>,
   { identity, rule, cluster }: Omit<Receiving, "receiver"> & { cluster: ClusterRecord },
 ): boolean {
   return seen.has(seenKey(identity)) && (seen.get(seenKey(identity, cluster.name)) ?? []).every((it) => lacksPage(it, rule));
