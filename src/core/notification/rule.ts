@@ -64,7 +64,12 @@ export interface RuleLevel {
   readonly notification: NotificationIdentity;
   /** What it writes for the rule's destination in the rule's target; absent if nothing. Of a ClusterNotification, only the name. */
   readonly written?:
-    | { readonly name: string; readonly when?: string | undefined; readonly webhook?: object | undefined }
+    | {
+        readonly name: string;
+        readonly events?: readonly string[] | undefined;
+        readonly when?: string | undefined;
+        readonly webhook?: object | undefined;
+      }
     | undefined;
 }
 

@@ -30,6 +30,7 @@ describe.each([
     ["if there is none", typed("control"), ["GitRepoReady /all with token"]],
     ["with fewer events", fewer, ["GitRepoReady /all with token"]],
     ["if it is suspended", fewer.replace("events: [GitRepoReady]", "suspend: true"), []],
+    ["with another URL", typed("override-of-url"), ["GitRepoReady /s13"]],
     ["if its GitRepo is absent", typed("override-of-url").replace("[s13]", "[other]"), ["GitRepoReady /all with token"]],
   ])("%s", async (_title, text, ofGitRepo) => {
     const { stdout } = await runCommand(
@@ -39,18 +40,6 @@ describe.each([
     );
     expect(requestsIn(stdout)).toEqual([...ofGitRepo, ...Array<string>(3).fill("ClusterOffline /all with token")]);
   });
-
-  test("but with another URL, it also gets the two clusters of its GitRepo", async () => {
-    const recording = "test/recordings/0.16.1-13-agent-offline.jsonl.gz";
-    const { stdout } = await runCommand(replay, [recording, "--notification", "-"], named(typed("override-of-url")));
-    const ofDefault = Array<string>(3).fill("ClusterOffline /all with token");
-    expect(requestsIn(stdout).toSorted()).toEqual([
-      ...ofDefault,
-      "ClusterOffline /s13",
-      "ClusterOffline /s13",
-      "GitRepoReady /s13",
-    ]);
-  });
 });
 
 test.each([
@@ -59,10 +48,7 @@ test.each([
     ["GitRepoReady /all with token", "GitRepoReady /pay", "GitRepoReady /shop"],
   ],
   [["--event", "GitRepoReady", "--notification", "hook-pay"], ["GitRepoReady /pay"]],
-  [
-    ["--event", "ClusterOffline"],
-    ["ClusterOffline /all with token", "ClusterOffline /pay", "ClusterOffline /shop"],
-  ],
+  [["--event", "ClusterOffline"], ["ClusterOffline /all with token"]],
 ])("render %j shows each receiver's request", async (flags, expected) => {
   const { stdout, exitCode } = await runCommand(render, ["-", "--output", "json", ...flags], two);
   expect([exitCode, requestsIn(stdout).toSorted()]).toEqual([0, expected]);

@@ -103,6 +103,21 @@ test.each([
   expect(named(it, "one")).toEqual([...expected, "cart"]);
 });
 
+test.each([
+  [{}, []],
+  [{ events: ["BundleFailed", "ClusterOffline"] }, ["cart"]],
+])("an override of a destination without app events, with %j, gets %j", async (fields, expected) => {
+  const hook = (path: string, more: object) => ({
+    name: "own",
+    webhook: { url: url(path), format: "template", body: '{"text": {{json summary}}}' },
+    ...more,
+  });
+  const all = { destinations: [hook("all", { events: ["BundleFailed", "ClusterOffline"] })] };
+  await using it = await start({ all, cart: override("cart", hook("one", fields)) });
+  await silence(it, "c2");
+  expect([named(it, "all"), named(it, "one")]).toEqual([["pay"], expected]);
+});
+
 test("a suspended default with a selector also suspends an override that lists only the events of clusters", async () => {
   const all = { gitRepos: { names: ["cart"] }, suspend: true, destinations: [chat("all")] };
   await using it = await start({ all, cart: override("cart", chat("one", { events: ["ClusterOffline"] })) });

@@ -1,4 +1,5 @@
 import { addressOf } from "../../destination/receiver.ts";
+import { isAppEvent } from "../../event-schema/event-types.ts";
 import type { EventType, Rule } from "../rule.ts";
 import { coversNamespace, selectsAll } from "./match.ts";
 import { clusterEvents } from "../schema/destination-events.ts";
@@ -51,16 +52,22 @@ export function clusterReceiversOf(family: Family, rulesOf: RulesOfChain, namesp
   for (const { override, rules: all } of lists) {
     const asking = all.filter((it) => [...it.events].some(isClusterEvent));
     for (const [name, rules] of Map.groupBy(asking, (it) => it.destination)) {
+      const receivers = byDestination.get(name) ?? [];
       if (rules.every((it) => served.has(placeOf(it)))) continue;
+      if (receivers[0]?.override === "" && !rules.some(wantsOwnClusters)) continue;
       for (const rule of rules) if (!rule.suspended) served.add(placeOf(rule));
       const isOnlyForClusters = rules.every((it) => [...it.events].every(isClusterEvent));
       const getsAll = (override === "" && coversAll) || (isOnlyForClusters && !override.endsWith(aloneSuffix));
-      const receivers = byDestination.get(name) ?? [];
       receivers.push({ override, rules, isFirst: receivers.length === 0, getsAll });
       byDestination.set(name, receivers);
     }
   }
   return [...byDestination.values()];
+}
+
+/** False for an override that only moves the events of GitRepos and bundles. Its program may not expect those of clusters. */
+function wantsOwnClusters({ events, levels }: Rule): boolean {
+  return [...events].some(isAppEvent) || levels?.at(-1)?.written?.events !== undefined;
 }
 
 function isClusterEvent(event: EventType): boolean {
