@@ -107,13 +107,8 @@ test.each([
   [{}, []],
   [{ events: ["BundleFailed", "ClusterOffline"] }, ["cart"]],
 ])("an override of a destination without app events, with %j, gets %j", async (fields, expected) => {
-  const hook = (path: string, more: object) => ({
-    name: "own",
-    webhook: { url: url(path), format: "template", body: '{"text": {{json summary}}}' },
-    ...more,
-  });
-  const all = { destinations: [hook("all", { events: ["BundleFailed", "ClusterOffline"] })] };
-  await using it = await start({ all, cart: override("cart", hook("one", fields)) });
+  const all = { destinations: [chat("all", { events: ["BundleFailed", "ClusterOffline"] })] };
+  await using it = await start({ all, cart: override("cart", { name: "own", webhook: { url: url("one") }, ...fields }) });
   await silence(it, "c2");
   expect([named(it, "all"), named(it, "one")]).toEqual([["pay"], expected]);
 });
