@@ -16,7 +16,7 @@ import { traitsOf } from "../../core/destination/traits.ts";
 import type { SiteSettings } from "../../core/destination/hosts/github-site.ts";
 import { type KnownStages, stagesInFiles, unknownStagesOf } from "../../core/notification/resolving/unknown-stages.ts";
 import { stagesIn } from "../../core/message/stage-data.ts";
-import { clusterEvents } from "../../core/notification/schema/destination-events.ts";
+import { isClusterEvent } from "../../core/notification/schema/destination-events.ts";
 import { sampleRules } from "../check/sample-rules.ts";
 
 type SampleSettings = Partial<
@@ -41,7 +41,7 @@ export function sampleTrials(
     const { rules: ofGitRepo, problems } = sampleRules(resolution, sampleGitRepo(namespace));
     const ofReceivers = resolution.clusterReceiversOf(namespace).flatMap((all) => all.flatMap((it) => it.rules));
     const ofClusters = [...new Set([...resolution.clusterRulesOf(namespace), ...ofReceivers])];
-    const rules = clusterEvents.some((it) => it === event) ? ofClusters : ofGitRepo;
+    const rules = isClusterEvent(event) ? ofClusters : ofGitRepo;
     const trials = rules.map((rule) => {
       const plain = onItsHost(messageOf({ event, namespace, rule }, settings), { settings, account: rule.account });
       const sample: Message = event === "GitRepoReady" && mayReadEndsFailure(rule) ? { ...plain, endsFailure: true } : plain;

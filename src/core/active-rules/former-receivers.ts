@@ -1,8 +1,15 @@
 import { escalationsMax } from "../app/extent.ts";
 import { findHeir, passOnReceivers } from "../delivery/sending/alert-ends.ts";
 import type { Part } from "../delivery/sending/joining.ts";
-import { type AlertedReceiver, forgetAlerted, isEnd, levelsKey, noteAlerted } from "../delivery/stream/alerted.ts";
-import { receiverKey, receiverOf } from "../delivery/stream/alerted.ts";
+import {
+  type AlertedReceiver,
+  forgetAlerted,
+  isEnd,
+  levelsKey,
+  noteAlerted,
+  receiverKey,
+  receiverOf,
+} from "../delivery/stream/alerted.ts";
 import { finishByRule, followRule } from "../delivery/stream/attachment.ts";
 import { alertCleanupIdentityOf, isAlertCleanup } from "../delivery/stream/cleanup-identity.ts";
 import { beginOrphanhood } from "../delivery/stream/orphanhood.ts";

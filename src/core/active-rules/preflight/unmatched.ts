@@ -6,7 +6,7 @@ import { listNames } from "../../message/sentences/names.ts";
 import { compileMatcher, coversNamespace, selectsAll } from "../../notification/resolving/match.ts";
 import { matchesCluster } from "../../notification/resolving/matches-cluster.ts";
 import type { ClusterMatch, Problem } from "../../notification/rule.ts";
-import { clusterEvents } from "../../notification/schema/destination-events.ts";
+import { isClusterEvent } from "../../notification/schema/destination-events.ts";
 import type { Notification } from "../../notification/schema/notification.ts";
 import { placedDestinations } from "../../notification/schema/placed-destinations.ts";
 import type { CoreState } from "../../state/core-state.ts";
@@ -31,7 +31,7 @@ export function findingUnmatched(state: CoreState): (own: Notification) => reado
 
 function isOnlyForClusters({ spec }: Notification): boolean {
   const lists = placedDestinations(spec).map((it) => it.written.events);
-  return lists.length > 0 && lists.every((events) => events?.every((event) => clusterEvents.some((it) => it === event)));
+  return lists.length > 0 && lists.every((events) => events?.every(isClusterEvent));
 }
 
 function mayName({ identity }: Notification, namespace: string): boolean {

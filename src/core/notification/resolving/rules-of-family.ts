@@ -1,8 +1,8 @@
 import { addressOf } from "../../destination/receiver.ts";
 import { isAppEvent } from "../../event-schema/event-types.ts";
-import type { EventType, Rule } from "../rule.ts";
+import type { Rule } from "../rule.ts";
 import { coversNamespace, selectsAll } from "./match.ts";
-import { clusterEvents } from "../schema/destination-events.ts";
+import { isClusterEvent } from "../schema/destination-events.ts";
 import { type Chain, type Family, overrideChains, winningChain, workspaceChain } from "./chains.ts";
 import { placedDestinations } from "../schema/placed-destinations.ts";
 
@@ -68,10 +68,6 @@ export function clusterReceiversOf(family: Family, rulesOf: RulesOfChain, namesp
 /** False for an override that only moves the events of GitRepos and bundles. Its program may not expect those of clusters. */
 function wantsOwnClusters({ events, levels }: Rule): boolean {
   return [...events].some(isAppEvent) || levels?.at(-1)?.written?.events !== undefined;
-}
-
-function isClusterEvent(event: EventType): boolean {
-  return clusterEvents.some((it) => it === event);
 }
 
 /** The rules of the whole workspace under the name "", and then those of each override for some GitRepos. */

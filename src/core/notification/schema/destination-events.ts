@@ -19,6 +19,10 @@ export const bundleEvents = [
 ] as const satisfies readonly EventType[];
 export const clusterEvents = ["ClusterOffline", "ClusterOnline", "ClusterRemoved"] as const satisfies readonly EventType[];
 
+export function isClusterEvent(event: EventType): boolean {
+  return clusterEvents.some((it) => it === event);
+}
+
 /** Events that say whether Fleet can read a GitRepo's repository. */
 export const pollingEvents = ["GitRepoUnreadable", "GitRepoReadable"] as const satisfies readonly EventType[];
 
