@@ -1,12 +1,12 @@
 /** The folders of `src/core/`: each imports only from those before it. `step.ts` comes last. */
 const coreFolders = [
   "limits.ts",
+  "text",
   "fleet",
   "released",
   "verdict",
   "git",
   "pull-requests",
-  "text",
   "event-schema",
   "template",
   "app",

@@ -1,3 +1,4 @@
+import { shellCommand } from "../core/text/shell-command.ts";
 import { readFile } from "node:fs/promises";
 import { formatDuration } from "../core/fields/duration.ts";
 import { oneLine } from "../core/text/one-line.ts";
@@ -6,6 +7,7 @@ import { ownSite } from "../core/destination/hosts/github-site.ts";
 import { convertManifest, PassingError, type RegisteredApp } from "../hosts/github/convert-manifest.ts";
 import { type AnonymousAccess, reachGitHub } from "../hosts/github/reach-github.ts";
 import type { Settings } from "../settings/settings.ts";
+import { helmOptions } from "./helm-options.ts";
 import { clusterProblem } from "./cluster-problem.ts";
 import { appManifest } from "./setup/app-manifest.ts";
 import { AppSecret } from "./setup/app-secret.ts";
@@ -127,10 +129,10 @@ function nextSteps(
     webhookSecret === ""
       ? "GitHub did not create a webhook secret. Set one in the GitHub App's settings, and in the Secret as WEBHOOK_SECRET."
       : `Its webhooks go to ${publicUrl}. Route that URL to the Service signalman in namespace ${namespace}, port 80.`;
-  const install =
-    `helm upgrade --install signalman deploy/chart --namespace ${namespace} --create-namespace ` +
-    `--set image.repository=YOUR-REGISTRY/signalman${publicUrl === "" ? "" : ` --set publicUrl=${publicUrl}`}` +
-    (settings.name === "" ? "" : ` --set-string name=${settings.name}`);
+  const values = { "image.repository": "YOUR-REGISTRY/signalman", ...(publicUrl !== "" && { publicUrl }) };
+  const options = [{ "--namespace": namespace, "--create-namespace": true } as const, ...helmOptions(values)];
+  const named = { "--set-string": settings.name === "" ? undefined : `name=${settings.name}` };
+  const install = shellCommand(["helm", "upgrade", { "--install": true }, "signalman", "deploy/chart", ...options, named]);
   const steps = [
     `Install it on the repositories that your GitRepos name: ${installUrl}`,
     ...(publicUrl === "" ? [] : [hooks]),

@@ -1,3 +1,4 @@
+import { shellCommand } from "../../core/text/shell-command.ts";
 import type { Notification } from "../../core/notification/schema/notification.ts";
 import type { Rule } from "../../core/notification/rule.ts";
 import { knownPolicy } from "../../core/notification/resolving/repository-policy.ts";
@@ -100,7 +101,8 @@ function unfitness({ gitRepo, target, phase, clusters }: Rollout, { event, rule 
   if (muted !== "") return muted;
   if (wanted === null) return target === "" ? "" : "events about the whole GitRepo are not sent per target";
   if (target !== "" && clusters.total === 0) return `${namespace}/${name} has no clusters in this target`;
-  const hint = phase === "deploying" ? `; "signalman explain ${namespace}/${name}" says what it waits for` : "";
+  const explain = shellCommand(["signalman", "explain", `${namespace}/${name}`]);
+  const hint = phase === "deploying" ? `; "${explain}" says what it waits for` : "";
   return wanted === phase ? "" : `${namespace}/${name} is ${shown[phase]}, so ${event} does not apply${hint}`;
 }
 

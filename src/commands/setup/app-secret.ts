@@ -1,3 +1,4 @@
+import { shellCommand } from "../../core/text/shell-command.ts";
 import type { RegisteredApp } from "../../hosts/github/convert-manifest.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { KubernetesError, hasStatus } from "../../kubernetes/kubernetes-error.ts";
@@ -67,12 +68,11 @@ export class AppSecret {
     const { namespace } = this;
     const status = error instanceof KubernetesError ? error.status : 0;
     if (status === 409) {
-      return (
-        `Secret ${this.name} already exists, and its keys may be in use. Keep it, or remove it first: ` +
-        `kubectl delete secret ${secretName} -n ${namespace}`
-      );
+      const remove = shellCommand(["kubectl", "delete", "secret", secretName, { "-n": namespace }]);
+      return `Secret ${this.name} already exists, and its keys may be in use. Keep it, or remove it first: ${remove}`;
     }
-    if (status === 404) return `there is no namespace ${namespace}. Create it: kubectl create namespace ${namespace}`;
+    const create = shellCommand(["kubectl", "create", "namespace", namespace]);
+    if (status === 404) return `there is no namespace ${namespace}. Create it: ${create}`;
     if (status === 403) return `you may not create Secret ${this.name}. Ask for "create" on secrets in namespace ${namespace}`;
     return "";
   }

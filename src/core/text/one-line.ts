@@ -20,8 +20,8 @@ export function oneLine(text: string, max = 8_192): string {
 }
 
 /** As `oneLine`, but nothing invisible stays, because two names that look the same must be the same. */
-export function oneLineName(text: string): string {
-  return oneLine(text).replaceAll(/\p{Cf}/gu, "");
+export function oneLineName(text: string, max?: number): string {
+  return oneLine(text, max).replaceAll(/\p{Cf}/gu, "");
 }
 
 /** As `oneLine`, but keeps line ends (as "\n") and tabs: for fenced blocks. */

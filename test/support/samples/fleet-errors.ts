@@ -2,7 +2,7 @@ import { type ErrorText, readError } from "../../../src/core/fleet/errors/read-e
 
 /** An error as a record has it, if no Secret is involved. */
 export function errorOf(text: string): ErrorText {
-  return readError(text, { mayQuoteSecret: false, object: "bundle shop" });
+  return readError(text, { mayQuoteSecret: false, object: ["bundle", "shop"] });
 }
 
 const quoted = (value: string) => JSON.stringify(value);

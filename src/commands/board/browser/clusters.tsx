@@ -1,3 +1,4 @@
+import { shellCommand } from "../../../core/text/shell-command.ts";
 import type { ExplanationByCluster } from "../../explain/explanation-by-cluster.ts";
 import { linkTo, queryOf } from "../address.ts";
 import type { ClustersAnswer, RolloutView } from "../views.ts";
@@ -15,7 +16,7 @@ export function Clusters({ view, commit }: { view: RolloutView; commit: string }
   return (
     <>
       {remedies.length > 0 && <Remedies remedies={remedies} />}
-      <Section id="clusters" title="Clusters now" aside={<code class="soft">signalman explain {app}</code>}>
+      <Section id="clusters" title="Clusters now" aside={<code class="soft">{shellCommand(["signalman", "explain", app])}</code>}>
         {"problem" in shown ? <p class="soft">{shown.problem}</p> : <Verdict view={shown} page={view} commit={commit} />}
       </Section>
     </>

@@ -52,5 +52,8 @@ test("a Cluster's templateValues feed what is on that cluster, and the Bundles t
 });
 
 test("the command holds nothing that a shell would run", () => {
-  expect(deploymentSourceOf({ metadata: { name: "a; rm x" } }, true).object).toMatch(/=NAME$/);
+  expect(deploymentSourceOf({ metadata: { name: "a; rm x" } }, true).object).toContainEqual({
+    "-A": true,
+    "--field-selector": "metadata.name=NAME",
+  });
 });

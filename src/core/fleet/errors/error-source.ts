@@ -5,16 +5,16 @@ import type { ErrorSource } from "./read-error.ts";
 /** Describes an object for `readError`. `resource` is the object's kind as kubectl names it, such as "bundle". */
 export function sourceOf(resource: string, object: RawObject, mayQuoteSecret: boolean): ErrorSource {
   const { namespace, name } = objectOf(object["metadata"]);
-  return { mayQuoteSecret, object: `${resource} -n ${plainName(namespace)} ${plainName(name)}` };
+  return { mayQuoteSecret, object: [resource, { "-n": plainName(namespace) }, plainName(name)] };
 }
 
 /** Like `sourceOf`, for a BundleDeployment. The command searches all namespaces, because each cluster has one of this name. */
 export function deploymentSourceOf(object: RawObject, mayQuoteSecret: boolean): ErrorSource {
   const name = plainName(objectOf(object["metadata"])["name"]);
-  return { mayQuoteSecret, object: `bundledeployments -A --field-selector metadata.name=${name}` };
+  return { mayQuoteSecret, object: ["bundledeployments", { "-A": true, "--field-selector": `metadata.name=${name}` }] };
 }
 
-/** The name if it is valid, else a placeholder. The name becomes part of a command that somebody will paste into a shell. */
+/** The name if it is valid, else a placeholder. The command is shown in chats and comments, which may change quotes. */
 function plainName(value: unknown): string {
   const name = nameOf(value);
   return isObjectName(name) ? name : "NAME";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { readResourceError, safeText } from "./read-error.ts";
 
 const read = (detail: string, mayQuoteSecret: boolean) =>
-  readResourceError({ kind: "Deployment", about: "Deployment shop/web", details: [detail] }, { mayQuoteSecret, object: "" });
+  readResourceError({ kind: "Deployment", about: "Deployment shop/web", details: [detail] }, { mayQuoteSecret, object: [] });
 
 test.each([
   "Pending termination: 1",

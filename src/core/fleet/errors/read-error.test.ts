@@ -166,7 +166,7 @@ test("a summary keeps its first count, because it does not show what feeds the b
 });
 
 test("the command follows only if a part is withheld", () => {
-  const source = { mayQuoteSecret: true, object: "bundle -n shop web" };
+  const source = { mayQuoteSecret: true, object: ["bundle", { "-n": "shop" }, "web"] };
   expect(splitHint(readError("range can't iterate over zq7", source))).toEqual([
     "range can't iterate over [withheld]",
     "\nWithheld, as it may come from a Secret. See: kubectl get bundle -n shop web -o yaml",

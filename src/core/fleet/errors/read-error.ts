@@ -1,3 +1,4 @@
+import { type Argument, shellCommand } from "../../text/shell-command.ts";
 import { limits } from "../../limits.ts";
 import { textOf } from "../raw-value.ts";
 import { withheldMark } from "./known-forms.ts";
@@ -17,7 +18,7 @@ export interface ErrorSource {
   /** True if the error may quote a Secret's values, whatever it is about. */
   readonly mayQuoteSecret: boolean;
   /** The arguments of `kubectl get` that find the object. They name no cluster, so that equal errors stay equal. */
-  readonly object: string;
+  readonly object: readonly Argument[];
 }
 
 export const noError = "" as ErrorText;
@@ -33,7 +34,7 @@ const summary =
 const aboutSecret =
   /(?<![\w./-])(?:Secret(?: \\*"(?![-a-z0-9.]{1,253}\\*" not found)| in version| [-a-z0-9]+\/|\/|\.(?:data|stringData))|secret\.v1 |v1\.Secret\b|secrets \\*"[^"]{0,254}" is forbidden)|\b[kK]ind\\*"?[=: ] ?\\*"?Secret\b|\bResource=secrets\b|handled as a Secret\b/;
 
-const hintStart = "\nWithheld, as it may come from a Secret. See: kubectl get ";
+const hintStart = "\nWithheld, as it may come from a Secret. See: ";
 
 /** Reads the text of a condition. If a part is withheld, a last line names the command that shows it. */
 export function readError(raw: unknown, source: ErrorSource): ErrorText {
@@ -94,12 +95,13 @@ function withinLimit(known: string): string {
 }
 
 function withHint(text: string, { object }: ErrorSource): ErrorText {
-  return (text.includes(withheldMark) ? `${text}${hintStart}${object} -o yaml` : text) as ErrorText;
+  if (!text.includes(withheldMark)) return text as ErrorText;
+  return (text + hintStart + shellCommand(["kubectl", "get", ...object, { "-o": "yaml" }])) as ErrorText;
 }
 
 /** Splits an error into its text and its last line with the kubectl command. That line is "" if nothing is withheld. */
 export function splitHint(text: string): readonly [error: string, hint: string] {
-  const start = text.lastIndexOf(hintStart);
+  const start = text.lastIndexOf(`${hintStart}kubectl get `);
   const hint = start < 0 ? "" : text.slice(start);
   return /^\n[^\n]{1,400} -o yaml$/.test(hint) ? [text.slice(0, start), hint] : [text, ""];
 }

@@ -1,0 +1,50 @@
+import { oneLineName } from "./one-line.ts";
+
+declare const isQuoted: unique symbol;
+
+/** One line for a POSIX shell that is safe to paste. Only this file makes one. */
+export type ShellCommand = string & { readonly [isQuoted]: true };
+
+/** A value that the user supplies in a shell variable. The shell rejects the command while the variable is unset. */
+export interface Variable {
+  readonly variable: string;
+  readonly prefix?: string;
+  readonly suffix?: string;
+}
+
+/** Options by name. `true` is an option without a value, and `undefined` is left out. */
+export type Options = { readonly [name: `-${string}`]: string | Variable | true | undefined };
+
+export type Argument = string | Variable | Options;
+
+/** Replaces a value that could be read as an option, or that a terminal would not show as it is. No valid name is like that. */
+const invalidValue = '"${SIGNALMAN_INVALID_VALUE:?}"';
+
+/**
+ * Builds a command to print. A string is always one argument and never an option, so it may be untrusted:
+ * `["kubectl", "logs", "a b", { "--tail": "20" }]` gives `kubectl logs 'a b' --tail 20`.
+ */
+export function shellCommand(args: readonly Argument[]): ShellCommand {
+  return args.flatMap(formatArgument).join(" ") as ShellCommand;
+}
+
+export function pipeCommands(first: ShellCommand, second: ShellCommand): ShellCommand {
+  return `${first} | ${second}` as ShellCommand;
+}
+
+function formatArgument(argument: Argument): readonly string[] {
+  if (typeof argument === "string") return [quote(argument)];
+  if (!("variable" in argument))
+    return Object.entries(argument).flatMap(([name, value]) =>
+      value === undefined ? [] : [name, ...(value === true ? [] : formatArgument(value))],
+    );
+  const { variable, prefix, suffix } = argument;
+  const value = /^[A-Z_][A-Z\d_]*$/.test(variable) ? `"\${${variable}:?}"` : invalidValue;
+  return [(prefix ? quote(prefix) : "") + value + (suffix ? quote(suffix) : "")];
+}
+
+function quote(text: string): string {
+  if (/^-./.test(text) || oneLineName(text, text.length) !== text) return invalidValue;
+  // zsh expands a leading "=", and fish reads a backslash between single quotes.
+  return /^(?!=)[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll(/['\\]/g, String.raw`'\$&'`)}'`;
+}
