@@ -144,7 +144,7 @@ describe("after the install", () => {
 
       WARNING [NoPager] No pager covers 2 apps in production in fleet-default: search, shop. Use
         Alertmanager (docs/guide/chat-and-paging.md), or for PagerDuty run this, and doctor again:
-          sed 's/# when/when/' docs/recipes/pagerduty.yaml | kubectl create --filename -
+          echo '{"apiVersion":"signalman.dev/v1alpha1","kind":"Notification","metadata":{"name":"pagerduty","namespace":"fleet-default"},"spec":{"destinations":[{"name":"pagerduty","when":"production","webhook":{"preset":"pagerduty","auth":{"body":{"secretRef":{"name":"pagerduty","key":"routingKey"}}}}}]}}' | kubectl create --filename -
 
       Workspace fleet-default has 3 clusters, 2 GitRepos, 2 apps: search, shop
         STAGE    PRODUCTION  WHY                CLUSTERS

@@ -43,6 +43,7 @@ async function diagnose({ settings, connections, signal, env, stdout, say }: Cal
     reader: new UserReader(client, signal),
     remedies,
     namespace,
+    installNamespace: settings.installNamespace,
     now: () => systemClock.now(),
     onProgress: (count) => say(`has read ${count.toLocaleString("en")} objects…`),
   });

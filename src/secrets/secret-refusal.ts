@@ -1,4 +1,5 @@
 import { type RawObject, listOf, nameOf, objectOf } from "../core/fleet/raw-value.ts";
+import { type Argument, shellCommand } from "../core/text/shell-command.ts";
 import { holdsKubeconfig } from "./holds-kubeconfig.ts";
 import type { SecretFinding } from "./secret-missing-error.ts";
 
@@ -20,19 +21,21 @@ export async function refusalOf(secret: RawObject, { requiresLabel, isKubeconfig
   const metadata = objectOf(secret["metadata"]);
   if (nameOf(objectOf(metadata["labels"])[secretLabel]).toLowerCase() === "true") return null;
   const [namespace, name, type] = [nameOf(metadata["namespace"]), nameOf(metadata["name"]), nameOf(secret["type"])];
-  const offer = `kubectl ${offerArguments({ namespace, name })}`;
+  const offer = shellCommand(["kubectl", ...offerArguments({ namespace, name })]);
   const reserved = (found: string): SecretFinding => ({
     fault: "reserved",
     text: `${found}. Name a Secret that was made for this destination. If this one is meant to be sent, its owner runs: ${offer}`,
   });
   if (reservedType.test(type)) return reserved(`has the type ${type}, which holds a cluster's own credentials or values`);
   if (looksLikeKubeconfig(secret) || (await isKubeconfig(namespace, name))) return reserved("holds a cluster's credentials");
-  return requiresLabel ? { fault: "unlabelled", text: `lacks the label that offers it to Signalman. Run: ${offer}` } : null;
+  return requiresLabel
+    ? { fault: "unlabelled", text: `lacks the label that offers it to Signalman. If it is meant for that, run: ${offer}` }
+    : null;
 }
 
 /** The arguments of kubectl with which the owner of a Secret offers it to Signalman. */
-export function offerArguments({ namespace, name }: { readonly namespace: string; readonly name: string }): string {
-  return `label secret ${name} --namespace ${namespace} ${secretLabel}=true --overwrite`;
+export function offerArguments({ namespace, name }: { readonly namespace: string; readonly name: string }): readonly Argument[] {
+  return ["label", "secret", name, { "--namespace": namespace }, `${secretLabel}=true`, { "--overwrite": true }];
 }
 
 /** Rancher makes the Secret before Fleet's Cluster names it, and it can outlive that Cluster. No Cluster names Harvester's. */

@@ -32,6 +32,14 @@ export const clusterSettings = {
     usedBy: ["run", "setup"],
     description: "Namespace of the Lease (run) or of the Secret (setup). Default: the Pod's own (run only), else signalman.",
   },
+  installNamespace: {
+    flag: "signalman-namespace",
+    variable: "SIGNALMAN_NAMESPACE",
+    placeholder: "NAME",
+    parse: parseName({ max: 63 }),
+    usedBy: ["doctor", "send"],
+    description: "Namespace of the install to check. Default: that of the cluster's only install.",
+  },
   shownNamespace: {
     flag: "namespace",
     short: "n",

@@ -4,8 +4,9 @@ import { limits } from "../../core/limits.ts";
 import { listNames } from "../../core/message/sentences/names.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
 import type { Finding } from "./finding.ts";
+import { isAllowedInterval } from "./helm-values.ts";
 import type { ReadFleet } from "./read-fleet.ts";
-import type { Remedies } from "./remedies.ts";
+import type { Remedies, Remedy } from "./remedies.ts";
 
 // Agents keep their former interval until Fleet's controller restarts, so its ConfigMap is compared with their check-ins.
 
@@ -46,18 +47,20 @@ export function intervalFindings(checkins: Checkins, { install, remedies, fleetN
   const { ownMs, fleetMs, overdue, isContradicted } = checkins;
   if (fleetMs === null) return [];
   const interval = formatDuration(fleetMs);
-  const warn = (message: string, commands: readonly string[]): readonly Finding[] => [
-    { severity: "warning", code: "CheckinInterval", message, commands },
-  ];
+  const warn = (remedy: Remedy): readonly Finding[] => [{ severity: "warning", code: "CheckinInterval", ...remedy }];
   // A single agent with the former interval would page again and again, so it rules out the advice of a shorter one.
   if (isContradicted || (overdue.length > 0 && ownMs !== fleetMs)) {
     const names = listNames(overdue.toSorted(), overdue.length);
     const message = `Fleet's agentCheckinInterval is ${interval}, but the last check-in of ${names} is older. An agent keeps its former interval until Fleet's controller restarts. Unless these clusters are down, restart it, and run doctor again:`;
-    return warn(message, [remedies.kubectl(`rollout restart deployment/fleet-controller --namespace ${fleetNamespace}`)]);
+    const restart = remedies.kubectl("rollout", "restart", "deployment/fleet-controller", { "--namespace": fleetNamespace });
+    return warn({ message, commands: [restart] });
   }
   if (ownMs === null || ownMs === fleetMs) return [];
   const effect = ownMs > fleetMs ? "a dead cluster is reported late" : "a healthy cluster may be called silent";
-  const message = `Fleet's agents check in every ${interval}, but Signalman expects ${formatDuration(ownMs)}, so ${effect}. Set AGENT_CHECKIN_INTERVAL:`;
-  const setting = { values: { "env.AGENT_CHECKIN_INTERVAL": interval }, variable: `AGENT_CHECKIN_INTERVAL=${interval}` };
-  return warn(message, install === null ? [] : [remedies.setting(install, setting)]);
+  const found = `Fleet's agents check in every ${interval}, but Signalman expects ${formatDuration(ownMs)}, so ${effect}.`;
+  if (!isAllowedInterval(fleetMs))
+    return warn({ message: `${found} Signalman supports 1s to 24h, so change Fleet's interval.`, commands: [] });
+  const message = `${found} Set AGENT_CHECKIN_INTERVAL.`;
+  const setting = { message, values: { "env.AGENT_CHECKIN_INTERVAL": interval }, variable: `AGENT_CHECKIN_INTERVAL=${interval}` };
+  return warn(install === null ? { message, commands: [] } : remedies.setting(install, setting));
 }

@@ -1,11 +1,13 @@
 import { silentText } from "../../core/history/questions/silent-clusters.ts";
 import { listNames } from "../../core/message/sentences/names.ts";
 import { oneLine } from "../../core/text/one-line.ts";
+import { shellCommand } from "../../core/text/shell-command.ts";
+import { helmOptions } from "../helm-options.ts";
 import { indented, line } from "../terminal/table.ts";
 import { widthOf } from "../terminal/width.ts";
 import type { Diagnosis } from "./examine.ts";
 import { type Finding, counted, severities } from "./finding.ts";
-import { type Remedies, helmFlags } from "./remedies.ts";
+import type { Remedies } from "./remedies.ts";
 import { troubleWords } from "./troubles.ts";
 import type { Version } from "./versions.ts";
 import type { StageAndWhy, Workspace } from "./workspaces.ts";
@@ -120,7 +122,7 @@ function troublesText({ troubles, silentClusters, workspaces }: Diagnosis, { wid
       );
     }),
   );
-  const why = remedies.signalman(`explain ${first.gitRepo}`);
+  const why = remedies.signalman(["explain", first.gitRepo]);
   return `In trouble now (for the cause: ${why})\n${firstOf(lines, { max: shownMax.troubles, what: "troubles", width })}${silent}`;
 }
 
@@ -135,8 +137,8 @@ function valuesText({ helmValues }: Diagnosis, width: number): string {
   const parts = helmValues.map(
     ({ values, why }) =>
       indented(why, width) +
-      helmFlags(values)
-        .map((it) => `    ${it}\n`)
+      helmOptions(values)
+        .map((it) => `    ${shellCommand([it])}\n`)
         .join(""),
   );
   return `Add these Helm values to the README's install.\n${parts.join("")}`;
@@ -147,10 +149,8 @@ function resultOf({ findings, signalman }: Diagnosis): string {
     (it) => findings.filter(({ severity }) => severity === it).length,
   );
   const counts = `${counted(errors, "error")}, ${counted(warnings, "warning")}${unchecked === 0 ? "" : `, ${unchecked} not checked`}.`;
-  const inGit =
-    signalman.isFromGit && errors + warnings > 0 ? " Fleet installs Signalman, so change its Helm values in git." : "";
-  if (errors > 0) return `${counts} Something cannot arrive.${inGit}`;
-  if (unchecked > 0) return `${counts} Whether all can arrive is not known.${inGit}`;
+  if (errors > 0) return `${counts} Something cannot arrive.`;
+  if (unchecked > 0) return `${counts} Whether all can arrive is not known.`;
   if (signalman.state === "notInstalled") return `${counts} Nothing stands against the install.`;
-  return `${counts} Nothing in the cluster stops a message. No receiver was tried.${inGit}`;
+  return `${counts} Nothing in the cluster stops a message. No receiver was tried.`;
 }

@@ -1,12 +1,13 @@
 import { usesIn } from "../../core/active-rules/preflight/uses.ts";
-import { type Install, readInstall } from "../../kubernetes/install/read-install.ts";
+import type { Install } from "../../kubernetes/install/read-install.ts";
 import { type UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
 import { compareCheckins, intervalFindings, withInterval } from "./checkin-interval.ts";
+import { chooseInstall } from "./choose-install.ts";
 import { type Finding, notChecked, severities } from "./finding.ts";
 import { type GitHost, gitHostsOf } from "./git-hosts.ts";
-import { type NeededValues, neededValues } from "./helm-values.ts";
+import { type NeededValues, readNeededValues } from "./helm-values.ts";
 import { hostFindings } from "./host-findings.ts";
-import { notificationFindings } from "./notification-findings.ts";
+import { findDenied, notificationFindings } from "./notification-findings.ts";
 import { pagerFindings } from "./pager-findings.ts";
 import { type ReadFleet, type ReadKind, readFleet } from "./read-fleet.ts";
 import type { Remedies } from "./remedies.ts";
@@ -39,26 +40,28 @@ interface Examining {
   readonly remedies: Remedies;
   /** The only namespace to show; "" for all. */
   readonly namespace: string;
+  /** The namespace of the install that the user has chosen; "" for none. */
+  readonly installNamespace: string;
   readonly now: () => number;
   readonly onProgress: (count: number) => void;
 }
 
 /** Throws KubernetesError if the cluster fails, but not if it refuses the user. */
-export async function examine({ reader, remedies, namespace, now, onProgress }: Examining): Promise<Diagnosis> {
-  const [versions, { found, install, leases, hasOwnKinds, ownIntervalMs }] = await Promise.all([
-    readVersions(reader),
-    readSignalman(reader),
-  ]);
+export async function examine(examining: Examining): Promise<Diagnosis> {
+  const { reader, remedies, namespace, installNamespace, now, onProgress } = examining;
+  const [versions, signalman] = await Promise.all([readVersions(reader), readSignalman(reader, installNamespace)]);
+  const { chosen, install, hasOwnKinds, ownIntervalMs } = signalman;
   // The fleet may take longer to read than a Lease lasts.
   const leasesMs = now();
   const ownNamespace = namespace || reader.client.namespace || "default";
   const read = await readFleet(reader, { namespace: ownNamespace, hasOwnKinds, onProgress });
   const checkins = compareCheckins(read, { ownMs: ownIntervalMs, fleetMs: versions.fleet.checkinIntervalMs }, leasesMs);
   const fleet = withInterval(read, checkins.expectedMs);
-  const hasNotifications = fleet.notifications.length > 0;
-  const running = await checkRunning({ reader, remedies, install: found, leases, hasOwnKinds, hasNotifications, now: leasesMs });
   const survey = surveyFleet(fleet, { install, namespace, now: now() });
   const gitRepos = survey.gitRepos.map((it) => it.view.gitRepo);
+  const helmValues = await readNeededValues(reader, gitRepos, checkins.overdue.length === 0 ? checkins.fleetMs : null);
+  const hasNotifications = fleet.notifications.length > 0;
+  const running = await checkRunning({ ...examining, ...signalman, hasNotifications, helmValues, now: leasesMs });
   const isInstalled = running.state !== "notInstalled";
   const findings = [
     ...versions.findings,
@@ -66,7 +69,7 @@ export async function examine({ reader, remedies, namespace, now, onProgress }: 
     ...(isInstalled && hasOwnKinds ? await installFindings({ survey, fleet, reader, remedies, install, running }) : []),
     ...intervalFindings(checkins, { install, remedies, fleetNamespace: versions.fleetNamespace }),
     ...productionByDefault(survey, remedies),
-    ...(found === forbidden ? [notChecked("Signalman's settings, grants and permissions", "list Deployments")] : []),
+    ...chosen.findings,
     ...unreadFindings(fleet, namespace === "" ? ownNamespace : ""),
   ];
   return {
@@ -78,24 +81,19 @@ export async function examine({ reader, remedies, namespace, now, onProgress }: 
     troubles: hasRead(fleet, ofVerdicts) ? troublesOf(survey) : null,
     silentClusters: silentClustersOf(survey),
     gitHosts: gitHostsOf(gitRepos),
-    helmValues: isInstalled ? null : neededValues(gitRepos, checkins.overdue.length === 0 ? checkins.fleetMs : null),
+    helmValues: isInstalled ? null : helmValues,
   };
 }
 
-async function readSignalman(reader: UserReader) {
-  const [seen, hasOwnKinds] = await Promise.all([readInstall(reader), hasCrds(reader)]);
+async function readSignalman(reader: UserReader, namespace: string) {
+  const [seen, hasOwnKinds] = await Promise.all([chooseInstall(reader, namespace), hasCrds(reader)]);
   // Without its CRDs Signalman cannot work, so a user who may not look for it has missed nothing.
-  const found = seen === forbidden && !hasOwnKinds ? null : seen;
-  const install = found === forbidden ? null : found;
-  const leases = hasOwnKinds || install !== null ? await readLeases(reader, install?.namespace) : [];
+  const chosen = seen.install === forbidden && !hasOwnKinds ? { ...seen, install: null, findings: [] } : seen;
+  const install = chosen.install === forbidden ? null : chosen.install;
+  const leases = hasOwnKinds || install !== null ? await readLeases(reader, install?.namespace ?? namespace) : [];
   const ofLease = leases === forbidden ? undefined : leases.find((it) => it.isHeld)?.checkinIntervalMs;
-  return {
-    found,
-    install,
-    leases,
-    hasOwnKinds,
-    ownIntervalMs: install?.settings.agentCheckinIntervalMs ?? ofLease ?? null,
-  } as const;
+  const ownIntervalMs = install?.settings.agentCheckinIntervalMs ?? ofLease ?? null;
+  return { chosen, install, leases, hasOwnKinds, ownIntervalMs } as const;
 }
 
 /** The kinds without which a verdict, or a rule, would be a guess. */
@@ -114,7 +112,7 @@ interface Installed extends Pick<Examining, "reader" | "remedies"> {
 }
 
 async function installFindings(sources: Installed): Promise<readonly Finding[]> {
-  const { survey, fleet, remedies, running } = sources;
+  const { survey, fleet, running } = sources;
   const { state, isShown } = survey;
   const uses = usesIn(state).filter(({ gitRepo, shownBy }) =>
     gitRepo === null ? shownBy.some((it) => it.namespace === "" || isShown(it.namespace)) : isShown(gitRepo.namespace),
@@ -123,10 +121,14 @@ async function installFindings(sources: Installed): Promise<readonly Finding[]> 
   const isComplete = hasRules && hasRead(fleet, ofVerdicts) && !fleet.isNarrowed;
   const causes = [
     ...hostFindings(uses, sources),
-    ...(await secretFindings(uses, { ...sources, clusters: [...state.inventory.clusters()] })),
+    ...(await secretFindings(uses, {
+      ...sources,
+      clusters: [...state.inventory.clusters()],
+      gitRepos: [...state.inventory.gitRepos()],
+    })),
     ...(hasRules ? unreportedFindings(sources) : []),
   ];
-  const stuck = stuckFindings(survey, remedies);
+  const stuck = stuckFindings(uses, { ...sources, denied: findDenied(fleet.notifications) });
   const mayRun = running.state !== "stopped";
   return [
     ...causes,

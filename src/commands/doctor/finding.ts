@@ -1,4 +1,4 @@
-import { oneLine } from "../../core/text/one-line.ts";
+import type { ShellCommand } from "../../core/text/shell-command.ts";
 
 /**
  * - error: something cannot arrive.
@@ -10,6 +10,7 @@ export const severities = ["error", "warning", "notChecked"] as const;
 /** The codes that only `doctor` has. It also uses those of Notifications. All are stable; docs/reference/doctor.md explains these. */
 export const doctorCodes = [
   "CheckinInterval",
+  "InstallNotChosen",
   "MissingPermission",
   "NoPager",
   "NoShard",
@@ -27,7 +28,7 @@ export interface Finding {
   /** What is wrong, and what to do. It may quote untrusted names, and never quotes a secret. */
   readonly message: string;
   /** Lines for a POSIX shell in a clone of Signalman, in the order in which they are run. */
-  readonly commands: readonly string[];
+  readonly commands: readonly ShellCommand[];
   /** The Notifications whose conditions would say the same, by `keyOf`. */
   readonly explains?: readonly string[];
 }
@@ -39,9 +40,4 @@ export function notChecked(what: string, lackedRight: string): Finding {
 /** `1 cluster`, `1,000 clusters`. */
 export function counted(count: number, what: string): string {
   return `${count.toLocaleString("en")} ${what}${count === 1 ? "" : "s"}`;
-}
-
-/** Untrusted text as one argument for a shell. */
-export function shellWord(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${oneLine(text).replaceAll("'", `'\\''`)}'`;
 }

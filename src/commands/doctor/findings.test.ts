@@ -98,7 +98,7 @@ const breakages: readonly (readonly [string, (stage: DoctorStage) => unknown, st
     withPager(() => {}),
     "error SecretMissing",
     "fleet-default/pagerduty does not exist, so Notification fleet-default/pager cannot",
-    '--from-literal=routingKey="${SECRET_PAGERDUTY_ROUTING_KEY:?}"\nkubectl label secret pagerduty',
+    '--from-literal routingKey="${SECRET_PAGERDUTY_ROUTING_KEY:?}"\nkubectl label secret pagerduty',
   ],
   [
     "no label",

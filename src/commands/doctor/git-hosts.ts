@@ -4,14 +4,14 @@ import { sourceKindOf } from "../../core/fleet/helm-op.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import { parseRepository } from "../../core/git/parse-repository.ts";
 import type { Repository } from "../../core/git/relation.ts";
-import type { HelmValues } from "./remedies.ts";
+import type { HelmValues } from "../helm-options.ts";
 
 /** A server that GitRepos read from. */
 export interface GitHost {
   readonly host: string;
   /** A guess from the address, since the server is not asked; null if the address does not say. */
   readonly product: string | null;
-  /** The address of its pages, without any credentials. */
+  /** The address of its pages, without any credentials; "" if the host is no valid name. */
   readonly url: string;
   /** The chart's values that make it the install's host; null if the product is not known. */
   readonly values: HelmValues | null;
@@ -26,9 +26,9 @@ export function gitHostsOf(gitRepos: readonly GitRepoRecord[]): readonly GitHost
   });
   const hosts = [...Map.groupBy(parsed, (it) => it.repository.host)].flatMap(([host, own]): GitHost | [] => {
     const ownGitRepos = own.map((it) => it.gitRepo);
-    // A tenant chooses the address. With a comma in it, it would set further values in a command for Helm.
-    if (!/^[a-z0-9.-]+$/.test(host)) return { host, url: "URL", product: null, values: null, gitRepos: ownGitRepos };
-    const web = own.map((it) => URL.parse(it.gitRepo.repo)).find((it) => it?.protocol.startsWith("http"));
+    // A tenant chooses the address, and the chart would reject this one.
+    if (!/^[a-z0-9.-]+$/.test(host)) return { host, url: "", product: null, values: null, gitRepos: ownGitRepos };
+    const web = own.map((it) => URL.parse(it.gitRepo.repo)).find((it) => it?.protocol.startsWith("http") && it.hostname === host);
     const url = web?.origin ?? `https://${host}`;
     return own[0] === undefined ? [] : { host, url, ...productOf(own[0].repository, url), gitRepos: ownGitRepos };
   });
@@ -49,5 +49,5 @@ function productOf(repository: Repository, url: string): Pick<GitHost, "product"
 
 /** The sentence for a host whose product is not known. */
 export function unknownHostText({ host, url }: GitHost): string {
-  return `If ${host} is Gitea or GitLab, set gitea.apiUrl or gitlab.apiUrl to ${url}. If it is GitHub Enterprise, set env.GHE_HOST.`;
+  return `If ${host} is Gitea or GitLab, set gitea.apiUrl or gitlab.apiUrl to ${url || "its URL"}. If it is GitHub Enterprise, set env.GHE_HOST.`;
 }

@@ -3,9 +3,12 @@ import { sourceKindOf } from "../../core/fleet/helm-op.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import { limits } from "../../core/limits.ts";
 import { grantText, repositoryPolicy } from "../../core/notification/resolving/repository-policy.ts";
+import type { UserReader } from "../../kubernetes/install/user-reader.ts";
+import { resources } from "../../kubernetes/resources.ts";
+import { settingsOfRun } from "../../settings/settings.ts";
+import type { HelmValues } from "../helm-options.ts";
 import { type GitHost, gitHostsOf, unknownHostText } from "./git-hosts.ts";
 import { grantsFor } from "./grants.ts";
-import type { HelmValues } from "./remedies.ts";
 
 export interface NeededValues {
   readonly values: HelmValues;
@@ -13,16 +16,22 @@ export interface NeededValues {
 }
 
 /** The values that these GitRepos need beside the README's install. `checkinIntervalMs` is Fleet's, if it is known. */
-export function neededValues(gitRepos: readonly GitRepoRecord[], checkinIntervalMs: number | null): readonly NeededValues[] {
+export async function readNeededValues(
+  reader: UserReader,
+  gitRepos: readonly GitRepoRecord[],
+  checkinIntervalMs: number | null,
+): Promise<readonly NeededValues[]> {
   const distinct = (names: readonly string[]) => [...new Set(names)].filter(Boolean).sort();
   const [host] = gitHostsOf(gitRepos);
-  const workspaces = distinct(["fleet-default", ...gitRepos.map((it) => it.namespace)]);
+  // Only Rancher creates fleet-default. Every Fleet has fleet-local.
+  const [usual = gitRepos.length === 0 ? "fleet-local" : ""] = await filterExisting(reader, ["fleet-default"]);
+  const workspaces = distinct([usual, ...gitRepos.map((it) => it.namespace)]);
   const isGranted = repositoryPolicy([]);
   const grants = grantsFor(gitRepos.filter((it) => sourceKindOf(it.name) === "GitRepo" && !isGranted(it))).map(grantText);
-  const shards = distinct(gitRepos.map((it) => it.shard));
+  const shards = distinct(gitRepos.map((it) => it.shard)).filter(isShardName);
   const needed: readonly (NeededValues | false)[] = [
     host !== undefined && host.product !== "GitHub" && valuesOfHost(host),
-    workspaces.length > 1 && {
+    workspaces.some((it) => it !== "fleet-default") && {
       values: { "secrets.namespaces": workspaces },
       why: "A chat or a pager reads its Secret in the workspace of its GitRepos.",
     },
@@ -32,12 +41,29 @@ export function neededValues(gitRepos: readonly GitRepoRecord[], checkinInterval
     },
     shards.length > 0 && { values: { shards }, why: "Each of Fleet's shards needs a shard of Signalman." },
     checkinIntervalMs !== null &&
-      checkinIntervalMs !== limits.checkinIntervalDefaultMs && {
+      checkinIntervalMs !== limits.checkinIntervalDefaultMs &&
+      isAllowedInterval(checkinIntervalMs) && {
         values: { "env.AGENT_CHECKIN_INTERVAL": formatDuration(checkinIntervalMs) },
         why: "Fleet's agents check in this often.",
       },
   ];
   return needed.filter((it) => it !== false);
+}
+
+/** The chart rejects a namespace that does not exist. One that the user may not get counts as existing. */
+export async function filterExisting(reader: UserReader, namespaces: readonly string[]): Promise<readonly string[]> {
+  const objects = await Promise.all(namespaces.map((name) => reader.get(resources.namespaces, { name })));
+  return namespaces.filter((_, index) => objects[index] !== null);
+}
+
+/** True for a name that the chart's value `shards` accepts. Fleet accepts any label value. */
+export function isShardName(name: string): boolean {
+  return /^[a-z0-9](?:[-a-z0-9]{0,38}[a-z0-9])?$/.test(name);
+}
+
+/** `run` does not start with another interval. */
+export function isAllowedInterval(ms: number): boolean {
+  return settingsOfRun({ args: [], env: { AGENT_CHECKIN_INTERVAL: formatDuration(ms) } }).agentCheckinIntervalMs === ms;
 }
 
 function valuesOfHost(host: GitHost): NeededValues {

@@ -7,9 +7,10 @@ import type { Use } from "../../core/active-rules/preflight/uses.ts";
 import { keyOf } from "../../core/state/notification-set.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
 import { forbidden } from "../../kubernetes/install/user-reader.ts";
-import { type Finding, counted, notChecked, shellWord } from "./finding.ts";
+import { type Finding, counted, notChecked } from "./finding.ts";
 import { type GitHost, gitHostsOf, unknownHostText } from "./git-hosts.ts";
-import type { Remedies } from "./remedies.ts";
+import { muteRemedy } from "./mute-remedy.ts";
+import type { Remedies, Remedy } from "./remedies.ts";
 import { type Survey, fullNameOf } from "./survey.ts";
 
 interface Sources {
@@ -45,12 +46,11 @@ export function hostFindings(uses: readonly Use[], sources: Sources): readonly F
   ];
 }
 
-function finding(uses: readonly Use[], message: string, commands: readonly string[]): Finding {
+function finding(uses: readonly Use[], remedy: Remedy): Finding {
   return {
     severity: "error",
     code: "NotInstalled",
-    message,
-    commands,
+    ...remedy,
     explains: [...new Set(uses.flatMap((it) => it.shownBy).map(keyOf))],
   };
 }
@@ -62,58 +62,35 @@ function withoutCredentials(uses: readonly Use[], { install, remedies }: Sources
   );
   const [owner] = [...owners].sort(([, one], [, other]) => other.length - one.length).map(([name]) => name);
   const { secretName = "", site } = install.gitHub === forbidden ? {} : install.gitHub;
-  const host = site === undefined || site.hosts.has("github.com") ? "" : `GHE_HOST=${shellWord(new URL(site.webUrl).host)} `;
-  const organization = owner === undefined ? "" : ` --organization ${shellWord(owner)}`;
-  const setup = host + remedies.signalman(`setup${organization} --namespace ${install.namespace}`);
-  const isExpected = secretName === "signalman-github-app" || install.release === "";
-  const enable = isExpected
-    ? []
-    : [remedies.upgrade(install, { "github.enabled": true, "github.secretName": "signalman-github-app" })];
+  const env = site === undefined || site.hosts.has("github.com") ? [] : [`GHE_HOST=${new URL(site.webUrl).host}`];
+  const setup = remedies.signalman(["setup", { "--organization": owner, "--namespace": install.namespace }], env);
   const message =
-    "Signalman has neither a GitHub App nor a token, so it writes nothing to GitHub. Make a GitHub App, and install it on your repositories:";
-  return finding(uses, message, [setup, ...enable]);
+    "Signalman has neither a GitHub App nor a token, so it writes nothing to GitHub. Make a GitHub App, and install it on your repositories.";
+  if (secretName === "signalman-github-app" || install.release === "") return finding(uses, { message, commands: [setup] });
+  const enable = remedies.upgrade(install, {
+    message,
+    values: { "github.enabled": true, "github.secretName": "signalman-github-app" },
+  });
+  return finding(uses, { ...enable, commands: [setup, ...enable.commands] });
 }
 
 function onOtherHost(
   { host, uses, isOnlyHost }: { host: GitHost; uses: readonly Use[]; isOnlyHost: boolean },
-  { install, remedies }: Sources,
+  { install, remedies, survey }: Sources,
 ): Finding {
   const names = listNames(host.gitRepos.map(fullNameOf), 0);
   const found = `No status or comment can be written to ${host.host}, which has ${counted(host.gitRepos.length, "GitRepo")}: ${names}.`;
   const isOfInstall = uses.every((it) => it.rule.account === null && it.rule.notification.kind === "ClusterNotification");
-  if (isOnlyHost && isOfInstall && install !== null && install.release !== "") {
-    if (host.values !== null)
-      return finding(uses, `${found} It seems to be ${host.product}. Tell the chart:`, [remedies.upgrade(install, host.values)]);
-    const command = `${remedies.upgrade(install)} --set "\${PRODUCT:?}".apiUrl=${shellWord(host.url)}`;
-    return finding(uses, `${found} ${unknownHostText(host)} For the first two, put gitea or gitlab into PRODUCT, and run:`, [
-      command,
-    ]);
+  if (isOnlyHost && isOfInstall && install !== null && install.release !== "" && host.url !== "") {
+    if (host.values !== null) {
+      const message = `${found} It seems to be ${host.product}, so configure the chart for that.`;
+      return finding(uses, remedies.upgrade(install, { message, values: host.values }));
+    }
+    const message = `${found} ${unknownHostText(host)} For the first two, PRODUCT is gitea or gitlab.`;
+    const inputs = [{ "--set": { variable: "PRODUCT", suffix: `.apiUrl=${host.url}` } }];
+    return finding(uses, remedies.upgrade(install, { message, inputs }));
   }
-  const remedy = "Give them destinations for that host (docs/guide/other-hosts.md), or mute those that cannot reach it:";
-  return finding(
-    uses,
-    `${found} ${remedy}`,
-    mutingOverrides(uses).map((it) => `echo ${shellWord(JSON.stringify(it))} | ${remedies.kubectl("apply --filename -")}`),
-  );
-}
-
-/** For each Notification and namespace, an override that suspends only these destinations, and only for these GitRepos. */
-function mutingOverrides(uses: readonly Use[]): readonly object[] {
-  const groups = Map.groupBy(uses, ({ rule, gitRepo }) => `${gitRepo?.namespace}/${rule.notification.name}`);
-  return [...groups.values()].flatMap((own) => {
-    const [first] = own;
-    if (first === undefined || first.gitRepo === null) return [];
-    const overrides = first.rule.notification.name;
-    const names = [...new Set(own.flatMap((it) => it.gitRepo?.name ?? []))].sort();
-    const destinations = [...new Set(own.map((it) => it.rule.destination))].map((name) => ({ name, suspend: true }));
-    // The name has the first GitRepo, so that the override for a later GitRepo does not replace this one.
-    const name = `${overrides}-not-${names[0]}`.slice(0, 63).replace(/[^a-z0-9]+$/, "");
-    const metadata = { name, namespace: first.gitRepo.namespace };
-    return {
-      apiVersion: "signalman.dev/v1alpha1",
-      kind: "Notification",
-      metadata,
-      spec: { overrides, gitRepos: { names }, destinations },
-    };
-  });
+  const { message, commands } = muteRemedy(uses, { survey, remedies });
+  const remedy = "Give them destinations for that host (docs/guide/other-hosts.md), or suspend those that cannot reach it.";
+  return finding(uses, { message: `${found} ${remedy}${message}`, commands });
 }

@@ -7,9 +7,10 @@ import { formatProblem } from "../../core/notification/schema/problem.ts";
 import { describeFallback } from "../../core/notification/resolving/spec-in-effect.ts";
 import { findingUnmatched } from "../../core/active-rules/preflight/unmatched.ts";
 import { type KnownNotification, keyOf } from "../../core/state/notification-set.ts";
+import { managerOf } from "../../kubernetes/install/read-install.ts";
 import { withoutSecrets } from "../../secrets/without-secrets.ts";
 import { type Finding, notChecked } from "./finding.ts";
-import type { Remedies } from "./remedies.ts";
+import type { Remedies, Remedy } from "./remedies.ts";
 import type { Survey } from "./survey.ts";
 
 interface Sources {
@@ -55,7 +56,8 @@ export function notificationFindings({ survey, remedies, objects, mayRun, isComp
   return [...state.notifications.known].flatMap(([key, known]): readonly Finding[] => {
     const { identity } = known;
     if (identity.kind === "Notification" && !isShown(identity.namespace)) return [];
-    const status = objectOf(byKey.get(key)?.["status"]);
+    const object = objectOf(byKey.get(key));
+    const status = objectOf(object["status"]);
     const isCurrent = mayRun && numberOf(status["observedGeneration"]) === known.generation && "conditions" in status;
     if (!isCurrent && !isComplete)
       return [notChecked(`${nameOf(identity)}, which has no current status`, "read all that it depends on")];
@@ -64,13 +66,32 @@ export function notificationFindings({ survey, remedies, objects, mayRun, isComp
       said
         // A message that is tried again and again is the one that is stuck.
         .filter((it) => !explained.has(`${it.code === "Retrying" ? "HeldBack" : it.code} ${key}`))
-        .map(({ verb, message, ...it }) => ({
-          ...it,
-          message: `${nameOf(identity)}: ${firstLines(withoutSecrets(message))}`,
-          commands: [remedies.about(verb, identity)],
-        }))
+        .map(({ verb, message, ...it }) => {
+          const remedy = remedyFor(verb, object, remedies);
+          return { ...it, ...remedy, message: `${nameOf(identity)}: ${firstLines(withoutSecrets(message))}${remedy.message}` };
+        })
     );
   });
+}
+
+/** Helm and Fleet would undo an edit of their object, or fail on it at the next upgrade. */
+function remedyFor(verb: Said["verb"], object: RawObject, remedies: Remedies): Remedy {
+  const { kind, namespace, name } = identityOf(object);
+  const manager = managerOf(object);
+  if (verb === "describe" || (manager.release === "" && !manager.isFromGit))
+    return {
+      message: "",
+      commands: [remedies.kubectl(verb, kind.toLowerCase(), name, { "--namespace": namespace || undefined })],
+    };
+  if (manager.isFromGit) return { message: " Fleet deploys it, so change its manifest or its Helm values in git.", commands: [] };
+  const command = remedies.helm("get", "values", manager.release, { "--namespace": manager.namespace || undefined });
+  return { message: " Helm manages it, so change the values of its release. This shows them:", commands: [command] };
+}
+
+/** The keys of the Notifications whose conditions say that a git host denies access. An outage has another reason. */
+export function findDenied(objects: readonly RawObject[]): ReadonlySet<string> {
+  const isDenied = ({ code }: Said) => ["NotInstalled", "NotFound", "Refused"].includes(code);
+  return new Set(objects.filter((it) => saidIn(objectOf(it["status"])).some(isDenied)).map((it) => keyOf(identityOf(it))));
 }
 
 function identityOf({ kind, metadata }: RawObject): NotificationIdentity {

@@ -7,6 +7,7 @@ import { listNames } from "../../core/message/sentences/names.ts";
 import { joinsOf } from "../../core/notification/presets/joins.ts";
 import { type Rule, isMutedFor } from "../../core/notification/rule.ts";
 import { type CoreState, stagingOf } from "../../core/state/core-state.ts";
+import type { ShellCommand } from "../../core/text/shell-command.ts";
 import type { Stage } from "../../core/verdict/stage.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
 import { type Finding, counted } from "./finding.ts";
@@ -27,7 +28,7 @@ export function pagerFindings(
     if (uncovered[0] === undefined) return [];
     const apps = [...new Set(uncovered.map((it) => it.app))].sort();
     const found = `No pager covers ${counted(apps.length, "app")} in production in ${namespace}: ${listNames(apps, 0)}.`;
-    const warning = (remedy: string, command: string): Finding => ({
+    const warning = (remedy: string, command: ShellCommand): Finding => ({
       severity: "warning",
       code: "NoPager",
       message: `${found} ${remedy}`,
@@ -39,10 +40,11 @@ export function pagerFindings(
     if (hasPager)
       return warning(
         "This shows what the pager leaves out:",
-        remedies.signalman(`explain ${fullNameOf(uncovered[0].gitRepo)} --notifications`),
+        remedies.signalman(["explain", fullNameOf(uncovered[0].gitRepo), { "--notifications": true }]),
       );
-    const move = namespace === "fleet-default" ? "" : `; s/fleet-default/${namespace}/`;
-    const create = `sed 's/# when/when/${move}' docs/recipes/pagerduty.yaml | ${remedies.kubectl("create --filename -")}`;
+    const webhook = { preset: "pagerduty", auth: { body: { secretRef: { name: "pagerduty", key: "routingKey" } } } };
+    const destinations = [{ name: "pagerduty", when: "production", webhook }];
+    const create = remedies.createNotification({ name: "pagerduty", namespace }, { destinations });
     return warning("Use Alertmanager (docs/guide/chat-and-paging.md), or for PagerDuty run this, and doctor again:", create);
   });
 }

@@ -2,7 +2,7 @@ import { type RawObject, listOf, nameOf, objectOf } from "../../core/fleet/raw-v
 import { cut } from "../../core/text/cut.ts";
 import type { Install, InstalledShard } from "../../kubernetes/install/read-install.ts";
 import { withoutSecrets } from "../../secrets/without-secrets.ts";
-import type { Remedies } from "./remedies.ts";
+import type { Remedies, Remedy } from "./remedies.ts";
 
 /** Why a Pod of Signalman will not run by waiting. */
 export interface PodTrouble {
@@ -50,18 +50,23 @@ function quoted(message: unknown): string {
 export function podRemedy(
   { kind, pod }: PodTrouble,
   { install, shard, remedies }: { install: Install; shard: InstalledShard; remedies: Remedies },
-): { readonly text: string; readonly commands: readonly string[] } {
-  const namespace = `--namespace ${install.namespace}`;
+): Remedy {
+  const namespace = { "--namespace": install.namespace };
   if (kind !== "image") {
-    const look = kind === "exit" ? `logs ${pod} ${namespace} --previous` : `describe pod ${pod} ${namespace}`;
-    return { text: "This shows more:", commands: [remedies.kubectl(look)] };
+    const args =
+      kind === "exit" ? ["logs", pod, namespace, { "--previous": true } as const] : ["describe", "pod", pod, namespace];
+    return { message: "This shows more:", commands: [remedies.kubectl(...args)] };
   }
-  const deployment = `deployment/${shard.deployment} ${namespace}`;
-  if (install.release === "")
-    return {
-      text: "Push it, or put the right image into IMAGE and run:",
-      commands: [remedies.kubectl(`set image ${deployment} signalman="\${IMAGE:?}"`)],
-    };
-  const command = `${remedies.upgrade(install)} --set image.repository="\${IMAGE:?}" --set-string image.tag="\${TAG:?}"`;
-  return { text: "Push it, or put the right repository into IMAGE and the tag into TAG, and run:", commands: [command] };
+  if (install.release === "") {
+    const image = { prefix: "signalman=", variable: "IMAGE" };
+    const command = remedies.kubectl("set", "image", `deployment/${shard.deployment}`, namespace, image);
+    return { message: "Push it, or put the right image into IMAGE and run:", commands: [command] };
+  }
+  return remedies.upgrade(install, {
+    message: "Push it, or correct image.repository (IMAGE) and image.tag (TAG).",
+    inputs: [
+      { "--set": { prefix: "image.repository=", variable: "IMAGE" } },
+      { "--set-string": { prefix: "image.tag=", variable: "TAG" } },
+    ],
+  });
 }

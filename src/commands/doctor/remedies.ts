@@ -1,63 +1,71 @@
-import type { NotificationIdentity } from "../../core/notification/rule.ts";
+import { type Argument, type Options, type ShellCommand, pipeCommands, shellCommand } from "../../core/text/shell-command.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
-import type { Invocation } from "../invocation.ts";
 import type { Settings } from "../../settings/settings.ts";
-import { shellWord } from "./finding.ts";
+import { type HelmValues, helmOptions } from "../helm-options.ts";
+import type { Invocation } from "../invocation.ts";
+import type { Finding } from "./finding.ts";
 
-/** Values of the chart, by their paths. */
-export type HelmValues = Readonly<Record<string, string | boolean | readonly string[]>>;
-
-/** The flags that set these values. A list replaces the one before it. */
-export function helmFlags(values: HelmValues): readonly string[] {
-  return Object.entries(values).map(([path, value]) =>
-    typeof value === "object"
-      ? `--set-json ${shellWord(`${path}=${JSON.stringify(value)}`)}`
-      : `--set ${shellWord(`${path}=${value}`)}`,
-  );
-}
+export type Remedy = Pick<Finding, "message" | "commands">;
 
 /** Writes commands for the cluster that the reader has asked about, which need not be that of the current context. */
 export class Remedies {
-  readonly #kubeconfig: readonly string[];
-  readonly #context: string;
+  readonly #kubeconfig: Options;
+  readonly #context: string | undefined;
 
   constructor({ kubeconfig, kubeContext }: Pick<Settings, "kubeconfig" | "kubeContext">, env: Invocation["env"]) {
     const isInherited = kubeconfig === "" || kubeconfig === env["KUBECONFIG"];
-    this.#kubeconfig = isInherited ? [] : [`--kubeconfig ${shellWord(kubeconfig)}`];
-    this.#context = kubeContext;
+    this.#kubeconfig = isInherited ? {} : { "--kubeconfig": kubeconfig };
+    this.#context = kubeContext || undefined;
   }
 
-  kubectl(rest: string): string {
-    return ["kubectl", ...this.#cluster("--context"), rest].join(" ");
+  kubectl(...args: readonly Argument[]): ShellCommand {
+    return shellCommand(["kubectl", this.#kubeconfig, { "--context": this.#context }, ...args]);
   }
 
-  signalman(rest: string): string {
-    return ["bin/signalman", rest, ...this.#cluster("--context")].join(" ");
+  helm(...args: readonly Argument[]): ShellCommand {
+    return shellCommand(["helm", this.#kubeconfig, { "--kube-context": this.#context }, ...args]);
   }
 
-  helm(rest: string): string {
-    return ["helm", ...this.#cluster("--kube-context"), rest].join(" ");
+  /** `env` has assignments, such as `GHE_HOST=github.example.com`. */
+  signalman(args: readonly Argument[], env: readonly string[] = []): ShellCommand {
+    const program = [...(env.length === 0 ? [] : ["env", ...env]), "bin/signalman"];
+    return shellCommand([...program, ...args, this.#kubeconfig, { "--context": this.#context }]);
   }
 
-  /** Changes these values and keeps all others. It also makes the chart's objects again that were deleted or changed by hand. */
-  upgrade({ release, namespace }: Install, values: HelmValues = {}): string {
-    const upgrade = `upgrade ${release} deploy/chart --namespace ${namespace} --reset-then-reuse-values --wait`;
-    return this.helm([upgrade, ...helmFlags(values)].join(" "));
+  /** Unlike `kubectl apply`, the command cannot replace an object of the same name. */
+  createNotification(metadata: { readonly name: string; readonly namespace: string }, spec: object): ShellCommand {
+    const manifest = JSON.stringify({ apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata, spec });
+    return pipeCommands(shellCommand(["echo", manifest]), this.kubectl("create", { "--filename": "-" }));
+  }
+
+  /**
+   * Changes these values and keeps all others. It also restores the chart's objects that were deleted or changed by hand.
+   * Fleet would undo the command, so an install from git gets the values instead. `inputs` are values that the user supplies.
+   */
+  upgrade(install: Install, { message, values = {}, inputs = [] }: Upgrade): Remedy {
+    if (install.isFromGit) {
+      const listed = Object.entries(values).map(([path, value]) => `${path}: ${JSON.stringify(value)}`);
+      const change = listed.length > 0 ? `change its Helm values in git (${listed.join(", ")})` : "do that through its GitRepo";
+      return { message: `${message} Fleet deploys Signalman, so ${change}.`, commands: [] };
+    }
+    const options = { "--namespace": install.namespace, "--reset-then-reuse-values": true, "--wait": true } as const;
+    return {
+      message,
+      commands: [this.helm("upgrade", install.release, "deploy/chart", options, ...helmOptions(values), ...inputs)],
+    };
   }
 
   /** Sets a variable of `run`. With Helm, that is done by `values`. */
-  setting(install: Install, { values, variable }: { values: HelmValues; variable: string }): string {
-    if (install.release !== "") return this.upgrade(install, values);
-    const deployments = install.shards.map((it) => `deployment/${it.deployment}`).join(" ");
-    return this.kubectl(`set env ${deployments} --namespace ${install.namespace} ${shellWord(variable)}`);
+  setting(install: Install, { variable, ...upgrade }: Upgrade & { readonly variable: string }): Remedy {
+    if (install.release !== "") return this.upgrade(install, upgrade);
+    const deployments = install.shards.map((it) => `deployment/${it.deployment}`);
+    const command = this.kubectl("set", "env", ...deployments, { "--namespace": install.namespace }, variable);
+    return { message: upgrade.message, commands: [command] };
   }
+}
 
-  /** A kubectl command about one Notification. */
-  about(verb: "edit" | "describe", { kind, namespace, name }: NotificationIdentity): string {
-    return this.kubectl(`${verb} ${kind.toLowerCase()} ${name}${namespace === "" ? "" : ` --namespace ${namespace}`}`);
-  }
-
-  #cluster(contextFlag: string): readonly string[] {
-    return [...this.#kubeconfig, ...(this.#context === "" ? [] : [`${contextFlag} ${shellWord(this.#context)}`])];
-  }
+interface Upgrade {
+  readonly message: string;
+  readonly values?: HelmValues;
+  readonly inputs?: readonly Options[];
 }

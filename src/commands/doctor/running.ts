@@ -7,9 +7,12 @@ import { neededRights, rightText } from "../../kubernetes/requirements.ts";
 import { resources } from "../../kubernetes/resources.ts";
 import { duration } from "../explain/duration.ts";
 import { unseenMs } from "../history-writers.ts";
+import { helmOptions } from "../helm-options.ts";
+import { type Chosen, defaultNamespace } from "./choose-install.ts";
 import { type Finding, notChecked } from "./finding.ts";
+import type { NeededValues } from "./helm-values.ts";
 import { podRemedy, troubleOf } from "./pod-trouble.ts";
-import type { Remedies } from "./remedies.ts";
+import type { Remedies, Remedy } from "./remedies.ts";
 import { hasStatus } from "../../kubernetes/kubernetes-error.ts";
 
 /** The Lease of one shard. */
@@ -21,12 +24,12 @@ export interface SeenLease {
   readonly checkinIntervalMs: number | null;
 }
 
-/** Signalman's Leases in all namespaces. A user who may not list them may still get the usual one. */
-export async function readLeases(reader: UserReader, namespace = "signalman"): Promise<OrForbidden<readonly SeenLease[]>> {
+/** Signalman's Leases in a namespace, or with "" in all. A user who may not list them may still get the usual one. */
+export async function readLeases(reader: UserReader, namespace: string): Promise<OrForbidden<readonly SeenLease[]>> {
   const keeps = ({ metadata }: RawObject) => /^signalman(?:-shard-.+)?$/.test(nameOf(objectOf(metadata)["name"]));
-  const listed = await reader.list(resources.leases, { keeps });
+  const listed = await reader.list(resources.leases, { namespace, keeps });
   if (listed !== forbidden) return listed.map(seenLease);
-  const usual = await reader.get(resources.leases, { namespace, name: leaseNameOf("") });
+  const usual = await reader.get(resources.leases, { namespace: namespace || defaultNamespace, name: leaseNameOf("") });
   return usual === forbidden || usual === null ? forbidden : [seenLease(usual)];
 }
 
@@ -61,7 +64,9 @@ export interface Running {
 interface Sources {
   readonly reader: UserReader;
   readonly remedies: Remedies;
-  readonly install: OrForbidden<Install | null>;
+  readonly chosen: Chosen;
+  readonly installNamespace: string;
+  readonly helmValues: readonly NeededValues[];
   readonly leases: OrForbidden<readonly SeenLease[]>;
   readonly hasOwnKinds: boolean;
   readonly hasNotifications: boolean;
@@ -70,7 +75,9 @@ interface Sources {
 
 /** Whether Signalman runs, and why not. */
 export async function checkRunning(sources: Sources): Promise<Running> {
-  const { install, leases, hasNotifications, remedies, now } = sources;
+  const { chosen, leases, hasNotifications, remedies, now } = sources;
+  const { install, findings, candidates } = chosen;
+  if (findings.length > 0 && candidates.length > 0) return { state: "notChecked", namespace: null, findings: [] };
   const namespace = install === forbidden ? null : (install?.namespace ?? null);
   if (leases === forbidden)
     return {
@@ -91,20 +98,32 @@ export async function checkRunning(sources: Sources): Promise<Running> {
   if (held !== undefined) return { state: "running", namespace: held.namespace, findings: [] };
   if (!hasNotifications && install === null) return { state: "notInstalled", namespace, findings: [] };
   const [last] = leases.toSorted((one, other) => other.renewedMs - one.renewedMs);
-  const own = last?.namespace ?? "signalman";
-  const installCommand = `upgrade --install signalman deploy/chart --namespace ${own} --create-namespace --wait`;
-  const finding =
-    install === forbidden
-      ? notRunning(`Signalman does not run${since(last, now)}. Tell the cluster admin.`, [])
-      : notRunning(
-          `Signalman does not run${since(last, now)}, and the cluster has no Deployment of it. Put the repository of your image into IMAGE, and install it:`,
-          [remedies.helm(`${installCommand} --set image.repository="\${IMAGE:?}" --set recommended=byApp`)],
-        );
-  return { state: "stopped", namespace: last?.namespace ?? null, findings: [finding] };
+  const stopped = `Signalman does not run${since(last, now)}`;
+  const remedy =
+    install === forbidden ? { message: `${stopped}. Tell the cluster admin.`, commands: [] } : reinstall(stopped, sources);
+  return { state: "stopped", namespace: last?.namespace ?? null, findings: [notRunning(remedy)] };
 }
 
-function notRunning(message: string, commands: readonly string[]): Finding {
-  return { severity: "error", code: "NotRunning", message, commands };
+/** The namespace is never that of a Lease, which a tenant can write. */
+function reinstall(stopped: string, { remedies, installNamespace, helmValues }: Sources): Remedy {
+  // A grant needs the admin's judgement, so it has a finding of its own after the install.
+  const values = helmValues.flatMap((it) => ("repositoryPolicy" in it.values ? [] : helmOptions(it.values)));
+  const command = remedies.helm(
+    "upgrade",
+    { "--install": true },
+    "signalman",
+    "deploy/chart",
+    { "--namespace": installNamespace || defaultNamespace, "--create-namespace": true, "--wait": true },
+    { "--set": { prefix: "image.repository=", variable: "IMAGE" } },
+    { "--set": "recommended=byApp" },
+    ...values,
+  );
+  const message = `${stopped}, and the cluster has no Deployment of it. Put the repository of your image into IMAGE, and install it.`;
+  return { message, commands: [command] };
+}
+
+function notRunning(remedy: Remedy): Finding {
+  return { severity: "error", code: "NotRunning", ...remedy };
 }
 
 function since(lease: SeenLease | undefined, now: number): string {
@@ -118,21 +137,23 @@ async function shardFindings(
   const { namespace } = install;
   const lease = leases.find((it) => it.namespace === namespace && it.name === leaseNameOf(shard.shard));
   const who = shard.shard === "" ? "Signalman" : `Signalman's shard ${shard.shard}`;
-  const deployment = `deployment/${shard.deployment} --namespace ${namespace}`;
+  const deployment = [`deployment/${shard.deployment}`, { "--namespace": namespace }];
   const stopped = `${who} does not run${since(lease, now)}`;
-  if (shard.replicas === 0)
-    return [notRunning(`${stopped}: its Deployment is scaled to 0.`, [remedies.kubectl(`scale ${deployment} --replicas 2`)])];
+  const scale = remedies.kubectl("scale", ...deployment, { "--replicas": "2" });
+  if (shard.replicas === 0) return [notRunning({ message: `${stopped}: its Deployment is scaled to 0.`, commands: [scale] })];
   // For a moment of each update nobody holds the Lease, and a replica that is ready takes it.
   const isRunning = lease !== undefined && now - lease.renewedMs < unseenMs && (lease.isHeld || shard.readyReplicas > 0);
   const pods = await reader.list(resources.pods, { namespace, labelSelector: shard.podSelector });
   const [trouble] = pods === forbidden ? [] : pods.flatMap((it) => troubleOf(it) ?? []);
-  const logs = remedies.kubectl(`logs ${deployment} --all-pods --tail 20`);
+  const logs = remedies.kubectl("logs", ...deployment, { "--all-pods": true, "--tail": "20" });
   if (trouble === undefined)
-    return isRunning ? [] : [notRunning(`${stopped}. If it is not just starting, its log says why:`, [logs])];
-  const remedy = podRemedy(trouble, { install, shard, remedies });
-  if (!isRunning) return [notRunning(`${stopped}: ${trouble.text} ${remedy.text}`, remedy.commands)];
-  const message = `${who} still runs, but a Pod of it does not: ${trouble.text} ${remedy.text}`;
-  return [{ severity: "warning", code: "PodsFail", message, commands: remedy.commands }];
+    return isRunning
+      ? []
+      : [notRunning({ message: `${stopped}. If it is not just starting, its log says why:`, commands: [logs] })];
+  const { message, commands } = podRemedy(trouble, { install, shard, remedies });
+  if (!isRunning) return [notRunning({ message: `${stopped}: ${trouble.text} ${message}`, commands })];
+  const failing = `${who} still runs, but a Pod of it does not: ${trouble.text} ${message}`;
+  return [{ severity: "warning", code: "PodsFail", message: failing, commands }];
 }
 
 async function rightsFindings(install: Install, remedies: Remedies): Promise<readonly Finding[]> {
@@ -141,14 +162,15 @@ async function rightsFindings(install: Install, remedies: Remedies): Promise<rea
   const lacked = needed.filter((_, index) => answers[index] === false).map(rightText);
   if (lacked.length === 0)
     return answers.includes(forbidden) ? [notChecked("Signalman's permissions", "read its roles and their bindings")] : [];
-  const command =
-    install.release === "" ? remedies.kubectl("auth reconcile --filename deploy/signalman.yaml") : remedies.upgrade(install);
-  const message = `Signalman lacks permission to ${listNames(lacked, 0, 2)}. Apply its roles again:`;
-  return [{ severity: "error", code: "MissingPermission", message, commands: [command] }];
+  const message = `Signalman lacks permission to ${listNames(lacked, 0, 2)}. Apply its roles again.`;
+  const commands = [remedies.kubectl("auth", "reconcile", { "--filename": "deploy/signalman.yaml" })];
+  const remedy = install.release === "" ? { message, commands } : remedies.upgrade(install, { message });
+  return [{ severity: "error", code: "MissingPermission", ...remedy }];
 }
 
 function withoutCrds(install: Install, remedies: Remedies): Finding {
-  const command = install.release === "" ? remedies.kubectl("apply --filename deploy/crds/") : remedies.upgrade(install);
-  const message = "The cluster lacks Signalman's CRDs, and so has no Notification either. Install them again:";
-  return { severity: "error", code: "KindMissing", message, commands: [command] };
+  const message = "The cluster lacks Signalman's CRDs, and so has no Notification either. Install them again.";
+  const commands = [remedies.kubectl("apply", { "--filename": "deploy/crds/" })];
+  const remedy = install.release === "" ? { message, commands } : remedies.upgrade(install, { message });
+  return { severity: "error", code: "KindMissing", ...remedy };
 }

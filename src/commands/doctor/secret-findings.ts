@@ -1,10 +1,11 @@
+import type { ClusterRecord, GitRepoRecord } from "../../core/fleet/record.ts";
+import { isFleetCredential } from "../../core/fleet/is-fleet-credential.ts";
 import { isKubeconfigAmong } from "../../core/fleet/is-kubeconfig.ts";
-import { nameOf as rawNameOf, objectOf } from "../../core/fleet/raw-value.ts";
-import type { ClusterRecord } from "../../core/fleet/record.ts";
+import { type RawObject, listOf, nameOf as rawNameOf, objectOf } from "../../core/fleet/raw-value.ts";
 import { listNames } from "../../core/message/sentences/names.ts";
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
-import type { SecretReference } from "../../core/notification/rule.ts";
-import { secretNeedOf, secretsOf } from "../../core/state/secret-needs.ts";
+import { type NotificationIdentity, type SecretReference, authorOf } from "../../core/notification/rule.ts";
+import { type SecretNeed, secretNeedOf, secretsOf } from "../../core/state/secret-needs.ts";
 import type { Use } from "../../core/active-rules/preflight/uses.ts";
 import { keyOf } from "../../core/state/notification-set.ts";
 import { trySecrets } from "../../engine/check-secrets.ts";
@@ -15,7 +16,8 @@ import { valueIn } from "../../kubernetes/secret-reader.ts";
 import { SecretMissingError } from "../../secrets/secret-missing-error.ts";
 import { UnusableSecretError } from "../../secrets/unusable-secret-error.ts";
 import { type Finding, notChecked } from "./finding.ts";
-import type { Remedies } from "./remedies.ts";
+import { filterExisting } from "./helm-values.ts";
+import type { Remedies, Remedy } from "./remedies.ts";
 import { type SecretProblem, secretRemedy } from "./secret-remedies.ts";
 
 type Needing = Pick<Use, "rule" | "shownBy">;
@@ -26,38 +28,39 @@ export interface SecretSources {
   /** Without it, the label and Signalman's permissions are not checked. */
   readonly install: Install | null;
   readonly clusters: readonly ClusterRecord[];
+  readonly gitRepos: readonly GitRepoRecord[];
 }
 
-/** One Secret, and all that is asked of it. */
-interface Wanted {
-  readonly namespace: string;
-  readonly name: string;
-  readonly keys: readonly string[];
-  readonly users: readonly Needing[];
+/** One key of a Secret, as one rule reads it. */
+interface Wanted extends SecretReference {
+  readonly use: Needing;
+  readonly need: SecretNeed;
 }
+
+type Problem = Omit<SecretProblem, "keys">;
 
 /** Reads the Secrets of these rules with the user's rights, and judges them as the install does. No value leaves this function. */
 export async function secretFindings(uses: readonly Needing[], sources: SecretSources): Promise<readonly Finding[]> {
-  const needing = uses.flatMap((use) => [secretNeedOf(use.rule)].flatMap((need) => (need === null ? [] : { use, need })));
-  const references = needing.flatMap(({ use, need }) => secretsOf(need).map((reference) => ({ use, reference })));
-  const wanted = [...Map.groupBy(references, (it) => placeOf(it.reference)).values()].flatMap((all): Wanted | [] => {
-    const keys = [...new Set(all.map((it) => it.reference.key))];
-    return all[0] === undefined ? [] : { ...all[0].reference, keys, users: all.map((it) => it.use) };
+  const wanted = uses.flatMap((use) => {
+    const need = secretNeedOf(use.rule);
+    return need === null ? [] : secretsOf(need).map((it): Wanted => ({ ...it, use, need }));
   });
-  const secret = readingWith(sources);
-  const unusable = new Map<string, UnusableSecretError>();
-  for (const need of new Map(needing.map(({ need: it }) => [it.key, it])).values())
-    await trySecrets(need, { secret }, sources.reader.signal).catch((error: unknown) => {
-      if (error instanceof UnusableSecretError) unusable.set(placeOf(error.reference), error);
-    });
-  const findings: Finding[] = [];
-  const unread: string[] = [];
-  for (const it of wanted) {
-    const problem = await problemOf(it, { secret, unusable: unusable.get(placeOf(it)) });
-    if (problem === forbidden) unread.push(placeOf(it));
-    else if (problem !== null) findings.push(findingOf(it, secretRemedy(it, problem, sources.remedies)));
+  const faulty: (Wanted & Problem)[] = [];
+  const unread = new Set<string>();
+  for (const same of Map.groupBy(wanted, (it) => `${placeOf(it)} ${it.key} ${it.need.key}`).values()) {
+    const [first] = same as [Wanted];
+    const problem = await findProblem(first, sources);
+    if (problem === forbidden) unread.add(placeOf(first));
+    else if (problem !== null) for (const it of same) faulty.push({ ...it, ...problem });
   }
-  const ofUnread = unread.length === 0 ? [] : [notChecked(`The Secret ${listNames(unread, 0)}`, "get it")];
+  const findings = [...Map.groupBy(faulty, (it) => `${placeOf(it)} ${it.fault} ${it.why}`).values()].map((same) => {
+    const [first] = same as [Wanted & Problem];
+    const problem = isFleetCredential(sources.gitRepos, first) ? ({ fault: "fleetCredential" } as const) : first;
+    const keys = [...new Set(same.map((it) => it.key))];
+    const { found, remedy, commands } = secretRemedy(first, { ...problem, keys }, sources.remedies);
+    return findingOf(same, found, { message: remedy, commands });
+  });
+  const ofUnread = unread.size === 0 ? [] : [notChecked(`The Secret ${listNames([...unread], 0)}`, "get it")];
   return [...(await reachFindings(wanted, sources)), ...findings, ...ofUnread];
 }
 
@@ -79,35 +82,31 @@ function readingWith({ reader, install, clusters }: SecretSources): (reference: 
   };
 }
 
-async function problemOf(
-  wanted: Wanted,
-  { secret, unusable }: { secret: (reference: SecretReference) => Promise<string>; unusable: UnusableSecretError | undefined },
-): Promise<SecretProblem | typeof forbidden | null> {
-  const { namespace, name, keys } = wanted;
-  const lacked: string[] = [];
-  for (const key of keys) {
-    try {
-      await secret({ namespace, name, key });
-    } catch (error) {
-      if (error instanceof UnreadError) return forbidden;
-      if (!(error instanceof SecretMissingError)) throw error;
-      if (error.finding.fault !== "noKey") return { fault: error.finding.fault, keys };
-      lacked.push(key);
-    }
+async function findProblem(wanted: Wanted, sources: SecretSources): Promise<Problem | typeof forbidden | null> {
+  const secret = readingWith(sources);
+  try {
+    await secret(wanted);
+  } catch (error) {
+    if (error instanceof UnreadError) return forbidden;
+    if (error instanceof SecretMissingError) return { fault: error.finding.fault };
+    throw error;
   }
-  if (lacked.length > 0) return { fault: "noKey", keys: lacked };
-  return unusable === undefined ? null : { fault: "unusable", keys: [unusable.reference.key], why: unusable.why };
+  const error = await trySecrets(wanted.need, { secret }, sources.reader.signal).catch((it: unknown) => it);
+  const isOfKey = (it: SecretReference) => placeOf(it) === placeOf(wanted) && it.key === wanted.key;
+  return error instanceof UnusableSecretError && isOfKey(error.reference) ? { fault: "unusable", why: error.why } : null;
 }
 
-function findingOf({ users }: Pick<Wanted, "users">, { found, remedy, commands }: ReturnType<typeof secretRemedy>): Finding {
-  const notifications = [...new Map(users.flatMap((it) => it.shownBy).map((it) => [keyOf(it), it]))];
-  const who = listNames(
-    notifications.map(([, it]) => nameOf(it)),
-    0,
-    2,
-  );
-  const message = `${found}, so ${who} cannot send. ${remedy}`;
-  return { severity: "error", code: "SecretMissing", message, commands, explains: notifications.map(([key]) => key) };
+/** The Notification that names the Secret: the lowest override that does, or else the one that has the destination. */
+function findAuthor({ use: { rule }, name }: Wanted): NotificationIdentity {
+  const namesSecret = (written: object | undefined) =>
+    JSON.stringify({ ...written, name: undefined }).includes(`"name":${JSON.stringify(name)}`);
+  return rule.levels?.findLast((it) => namesSecret(it.written))?.notification ?? authorOf(rule);
+}
+
+function findingOf(wanted: readonly Wanted[], found: string, { message, commands }: Remedy): Finding {
+  const who = listNames([...new Set(wanted.map((it) => nameOf(findAuthor(it))))], 0, 2);
+  const explains = [...new Set(wanted.flatMap((it) => it.use.shownBy).map(keyOf))];
+  return { severity: "error", code: "SecretMissing", message: `${found}, so ${who} cannot send. ${message}`, commands, explains };
 }
 
 /** One finding for all Secrets that Signalman's account may not read. */
@@ -124,25 +123,25 @@ async function reachFindings(
     return answers.includes(forbidden)
       ? [notChecked("Whether Signalman may read the Secrets", "read its roles and their bindings")]
       : [];
-  const namespaces = [...new Set(beyond.map((it) => it.namespace))];
-  const found = `Signalman may not read the Secret ${listNames(beyond.map(placeOf), 0)}`;
-  const users = beyond.flatMap((it) => it.users);
+  // A namespace that does not exist has no Secret either, which another finding says.
+  const namespaces = await filterExisting(reader, [...new Set(beyond.map((it) => it.namespace))]);
+  if (namespaces.length === 0) return [];
+  const found = `Signalman may not read the Secret ${listNames([...new Set(beyond.map(placeOf))], 0)}`;
+  const role = "signalman-secrets";
   if (install.release === "") {
+    const account = `${install.namespace}:${install.serviceAccount}`;
     const commands = namespaces.flatMap((it) => [
-      remedies.kubectl(`create role signalman-secrets --namespace ${it} --verb get --resource secrets`),
-      remedies.kubectl(
-        `create rolebinding signalman-secrets --namespace ${it} --role signalman-secrets --serviceaccount ${install.namespace}:${install.serviceAccount}`,
-      ),
+      remedies.kubectl("create", "role", role, { "--namespace": it, "--verb": "get", "--resource": "secrets" }),
+      remedies.kubectl("create", "rolebinding", role, { "--namespace": it, "--role": role, "--serviceaccount": account }),
     ]);
-    return [findingOf({ users }, { found, remedy: "Allow it:", commands })];
+    return [findingOf(beyond, found, { message: "Allow it:", commands })];
   }
-  const keeps = ({ metadata }: { metadata?: unknown }) => objectOf(metadata)["name"] === "signalman-secrets";
+  const keeps = ({ metadata, subjects }: RawObject) =>
+    objectOf(metadata)["name"] === role && listOf(subjects).some((it) => objectOf(it)["namespace"] === install.namespace);
   const bindings = await reader.list(resources.roleBindings, { labelSelector: installSelector, keeps });
-  const remedy = `Add ${listNames(namespaces, 0)} to the chart's value secrets.namespaces`;
+  const message = `Add ${listNames(namespaces, 0)} to the chart's value secrets.namespaces.`;
   // A list that lacks the namespaces which are allowed now would take them away.
-  if (bindings === forbidden) return [findingOf({ users }, { found, remedy: `${remedy}.`, commands: [] })];
+  if (bindings === forbidden) return [findingOf(beyond, found, { message, commands: [] })];
   const all = [...new Set([...bindings.map((it) => rawNameOf(objectOf(it["metadata"])["namespace"])), ...namespaces])].sort();
-  return [
-    findingOf({ users }, { found, remedy: `${remedy}:`, commands: [remedies.upgrade(install, { "secrets.namespaces": all })] }),
-  ];
+  return [findingOf(beyond, found, remedies.upgrade(install, { message, values: { "secrets.namespaces": all } }))];
 }

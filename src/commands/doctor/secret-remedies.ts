@@ -1,10 +1,11 @@
 import { listNames } from "../../core/message/sentences/names.ts";
+import { type ShellCommand, pipeCommands } from "../../core/text/shell-command.ts";
 import type { SecretFault } from "../../secrets/secret-missing-error.ts";
 import { offerArguments } from "../../secrets/secret-refusal.ts";
 import type { Remedies } from "./remedies.ts";
 
 export interface SecretProblem {
-  readonly fault: SecretFault | "unusable";
+  readonly fault: SecretFault | "unusable" | "fleetCredential";
   /** The keys that need a value. */
   readonly keys: readonly string[];
   /** See `UnusableSecretError.why`. */
@@ -16,14 +17,16 @@ export function secretRemedy(
   secret: { readonly namespace: string; readonly name: string },
   { fault, keys, why }: SecretProblem,
   remedies: Remedies,
-): { readonly found: string; readonly remedy: string; readonly commands: readonly string[] } {
+): { readonly found: string; readonly remedy: string; readonly commands: readonly ShellCommand[] } {
   const { namespace, name } = secret;
   const subject = `The Secret ${namespace}/${name}`;
-  const label = remedies.kubectl(offerArguments(secret));
-  // The shell refuses the command while a variable is unset, so no empty value is stored.
-  const literals = keys.map((it) => `--from-literal=${it}="\${${variableFor(name, it)}:?}"`).join(" ");
-  const create = remedies.kubectl(`create secret generic ${name} --namespace ${namespace} ${literals}`);
-  const patch = `${create} --dry-run=client --output yaml | ${remedies.kubectl(`patch secret ${name} --namespace ${namespace} --patch-file /dev/stdin`)}`;
+  const label = remedies.kubectl(...offerArguments(secret));
+  const literals = keys.map((it) => ({ "--from-literal": { prefix: `${it}=`, variable: variableFor(name, it) } }));
+  const create = ["create", "secret", "generic", name, { "--namespace": namespace }, ...literals];
+  const patch = pipeCommands(
+    remedies.kubectl(...create, { "--dry-run=client": true, "--output": "yaml" }),
+    remedies.kubectl("patch", "secret", name, { "--namespace": namespace, "--patch-file": "/dev/stdin" }),
+  );
   const put = `Put the value into ${listNames(
     keys.map((it) => variableFor(name, it)),
     0,
@@ -34,7 +37,7 @@ export function secretRemedy(
   );
   switch (fault) {
     case "absent":
-      return { found: `${subject} does not exist`, remedy: put, commands: [create, label] };
+      return { found: `${subject} does not exist`, remedy: put, commands: [remedies.kubectl(...create), label] };
     case "noKey":
       return { found: `${subject} has no key ${quoted}`, remedy: put, commands: [patch] };
     case "unusable":
@@ -47,7 +50,7 @@ export function secretRemedy(
       };
     default:
       return {
-        found: `${subject} holds a cluster's own credentials or values`,
+        found: `${subject} holds ${fault === "fleetCredential" ? "the credentials of a GitRepo or HelmOp" : "a cluster's own credentials or values"}`,
         remedy: "Name a Secret that was made for this destination.",
         commands: [],
       };

@@ -9,6 +9,7 @@ import { keyOf } from "../../core/state/notification-set.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
 import { type Finding, counted } from "./finding.ts";
 import { grantsFor } from "./grants.ts";
+import { isShardName } from "./helm-values.ts";
 import type { Remedies } from "./remedies.ts";
 import { type Survey, fullNameOf } from "./survey.ts";
 
@@ -36,7 +37,7 @@ export function unreportedFindings(sources: Sources): readonly Finding[] {
     ...(unselected && first
       ? [
           unreported(`${listed(unselected)}. No Notification sends anything for that. This says why:`, [
-            remedies.signalman(`explain ${fullNameOf(first)} --notifications`),
+            remedies.signalman(["explain", fullNameOf(first), { "--notifications": true }]),
           ]),
         ]
       : []),
@@ -55,17 +56,17 @@ function listed(gitRepos: readonly GitRepoRecord[]): string {
   return `Nothing reports ${listNames(gitRepos.map(fullNameOf), 0)}`;
 }
 
-function unreported(message: string, commands: readonly string[]): Finding {
+function unreported(message: string, commands: Finding["commands"]): Finding {
   return { severity: "warning", code: "Unreported", message, commands };
 }
 
 function noNotification({ install, remedies }: Sources): Finding {
-  const isOfHelm = install !== null && install.release !== "";
-  const command = isOfHelm
-    ? remedies.upgrade(install, { "clusterNotification.enabled": true })
-    : remedies.kubectl("apply --filename deploy/example-notification.yaml");
-  const message = "There is no Notification, so nothing is reported. This makes one for statuses and comments:";
-  return { ...unreported(message, [command]), severity: "error" };
+  const message = "There is no Notification, so nothing is reported. Create one for statuses and comments.";
+  const remedy =
+    install !== null && install.release !== ""
+      ? remedies.upgrade(install, { message, values: { "clusterNotification.enabled": true } })
+      : { message, commands: [remedies.kubectl("apply", { "--filename": "deploy/example-notification.yaml" })] };
+  return { severity: "error", code: "Unreported", ...remedy };
 }
 
 function withoutShard(
@@ -73,42 +74,43 @@ function withoutShard(
   { install, remedies }: { install: Install; remedies: Remedies },
 ): Finding {
   const lacked = [...new Set(gitRepos.map((it) => it.shard))].sort();
-  const shards = [...install.shards.map((it) => it.shard), ...lacked].filter(Boolean).sort();
+  const shards = [...install.shards.map((it) => it.shard), ...lacked].filter(isShardName).sort();
   const found = `${listed(gitRepos)}: Signalman has no Deployment for the shard ${listNames(
     lacked.map((it) => `"${it}"`),
     0,
   )}.`;
-  if (install.release === "")
-    return { severity: "error", code: "NoShard", message: `${found} Add one with SIGNALMAN_SHARD_ID.`, commands: [] };
-  return { severity: "error", code: "NoShard", message: `${found} Add it:`, commands: [remedies.upgrade(install, { shards })] };
+  const error = (message: string): Finding => ({ severity: "error", code: "NoShard", message, commands: [] });
+  if (install.release === "") return error(`${found} Add one with SIGNALMAN_SHARD_ID.`);
+  const limit = lacked.every(isShardName) ? "" : ' The chart accepts only names of up to 40 lowercase letters, digits and "-".';
+  if (!lacked.some(isShardName)) return error(found + limit);
+  return { ...error(found), ...remedies.upgrade(install, { message: `${found}${limit} Add it.`, values: { shards } }) };
 }
 
 function withoutGrant(
   gitRepos: readonly GitRepoRecord[],
   { install, remedies, survey }: Sources & { install: Install },
 ): Finding {
-  const grants = [...install.settings.repositoryPolicy, ...grantsFor(gitRepos)].map(grantText);
-  const command = remedies.setting(install, {
-    values: { repositoryPolicy: grants },
-    variable: `REPOSITORY_POLICY=${grants.join()}`,
-  });
+  const grants = [...new Set([...install.settings.repositoryPolicy, ...grantsFor(gitRepos)].map(grantText))];
   const refused = gitRepos.flatMap((it) => survey.state.notifications.resolution.rulesOf(it).problems);
   const message =
     `${counted(gitRepos.length, "GitRepo")} may not write to the repository, for lack of a grant: ${listNames(gitRepos.map(fullNameOf), 0)}. ` +
-    "If each repository really belongs to that namespace, run:";
+    "If each repository really belongs to that namespace, add the grants.";
   return {
     severity: "error",
     code: "RepositoryNotAllowed",
-    message,
-    commands: [command],
+    ...remedies.setting(install, {
+      message,
+      values: { repositoryPolicy: grants },
+      variable: `REPOSITORY_POLICY=${grants.join()}`,
+    }),
     explains: refused.map((it) => keyOf(it.notification)),
   };
 }
 
 function mutedByAnnotation(gitRepos: readonly GitRepoRecord[], remedies: Remedies): Finding {
   const commands = [...Map.groupBy(gitRepos, (it) => it.namespace)].map(([namespace, own]) => {
-    const objects = own.map(({ name }) => `${sourceKindOf(name).toLowerCase()}/${objectNameOf(name)}`).join(" ");
-    return remedies.kubectl(`annotate ${objects} --namespace ${namespace} signalman.dev/suspend-`);
+    const objects = own.map(({ name }) => `${sourceKindOf(name).toLowerCase()}/${objectNameOf(name)}`);
+    return remedies.kubectl("annotate", ...objects, { "--namespace": namespace }, "signalman.dev/suspend-");
   });
   return unreported(`${listed(gitRepos)}, because of the annotation signalman.dev/suspend. To end that, run:`, commands);
 }

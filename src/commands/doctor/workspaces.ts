@@ -102,7 +102,7 @@ export function productionByDefault({ state, gitRepos, isShown }: Survey, remedi
   const sorted = unsure.sort((one, other) => (one.displayName < other.displayName ? -1 : 1));
   return [...Map.groupBy(sorted, (it) => it.namespace)].map(([namespace, own]): Finding => {
     const first = own.slice(0, labelledAtOnceMax);
-    const label = `label clusters.fleet.cattle.io ${first.map((it) => it.name).join(" ")} --namespace ${namespace}`;
+    const label = ["label", "clusters.fleet.cattle.io", ...first.map((it) => it.name), { "--namespace": namespace }];
     const which = own.length > first.length ? `the first ${first.length}` : own.length === 1 ? "it" : "them";
     const names = own.map((it) => it.displayName);
     const message =
@@ -112,7 +112,7 @@ export function productionByDefault({ state, gitRepos, isShown }: Survey, remedi
       severity: "warning",
       code: "ProductionByDefault",
       message,
-      commands: [remedies.kubectl(`${label} signalman.dev/stage=prod --overwrite`)],
+      commands: [remedies.kubectl(...label, "signalman.dev/stage=prod", { "--overwrite": true })],
     };
   });
 }

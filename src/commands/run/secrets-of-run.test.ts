@@ -8,14 +8,18 @@ import { secretsOfRun } from "./secrets-of-run.ts";
 const cluster = useSimulatedCluster();
 
 /** The error for each name, with the name left out. */
-async function errorsIn(namespace: string): Promise<readonly string[]> {
+async function errorsIn(namespace: string, isCredential = false): Promise<readonly string[]> {
   const { client, objects } = cluster();
   write(objects, kinds.namespace, { metadata: { name: namespace } });
   write(objects, kinds.secret, { metadata: { namespace, name: "unlabelled" }, data: { url: "" } });
   write(objects, kinds.secret, { metadata: { namespace, name: "release" }, type: "helm.sh/release.v1" });
   write(objects, kinds.secret, { metadata: { namespace, name: "offered", labels: { "signalman.dev/secret": "true" } } });
   const policy = { requiresLabel: true, isKubeconfig: async () => false };
-  const secret = secretsOfRun(new SecretReader({ client, policy, signal: new AbortController().signal }), "signalman");
+  const secret = secretsOfRun(
+    new SecretReader({ client, policy, signal: new AbortController().signal }),
+    "signalman",
+    () => isCredential,
+  );
   const errorOf = (name: string) =>
     secret({ namespace, name, key: "url" }).then(String, (error: Error) => error.message.replaceAll(name, "NAME"));
   return await Promise.all(["absent", "unlabelled", "release", "offered"].map(errorOf));
@@ -32,11 +36,22 @@ test.each(["fleet-default", "signalman"])("in %s, each fault has its own words",
   expect(new Set(await errorsIn(namespace)).size).toBe(4);
 });
 
+test.each(["fleet-default", "team-a"])("in %s, the error never advises labelling a GitRepo's credentials", async (namespace) => {
+  const [absent, unlabelled, reserved] = await errorsIn(namespace, true);
+  expect(unlabelled).toContain("holds the credentials of a GitRepo or HelmOp");
+  expect(unlabelled).not.toContain("kubectl");
+  expect([absent, reserved]).toEqual([unlabelled, unlabelled]);
+});
+
 test("a Secret out of Signalman's reach is missing too, so that its messages wait for the check that sees the repair", async () => {
   const { client, api } = cluster();
   api.faults.add({ fault: { kind: "status", code: 403, reason: "Forbidden", message: "no" } });
   const policy = { requiresLabel: true, isKubeconfig: async () => false };
-  const secret = secretsOfRun(new SecretReader({ client, policy, signal: new AbortController().signal }), "signalman");
+  const secret = secretsOfRun(
+    new SecretReader({ client, policy, signal: new AbortController().signal }),
+    "signalman",
+    () => false,
+  );
   const error: unknown = await secret({ namespace: "fleet-local", name: "pager", key: "key" }).catch((it: unknown) => it);
   expect(error).toBeInstanceOf(SecretMissingError);
   expect(String(error)).toMatch(/Grant "get" on it.* add fleet-local to secrets\.namespaces/);

@@ -1,5 +1,6 @@
 import { isPlatformNamespace } from "../../core/fleet/platform-namespace.ts";
 import type { SecretReference } from "../../core/notification/rule.ts";
+import { shellCommand } from "../../core/text/shell-command.ts";
 import { hasStatus } from "../../kubernetes/kubernetes-error.ts";
 import type { SecretReader } from "../../kubernetes/secret-reader.ts";
 import { type SecretFault, SecretMissingError, outOfReach } from "../../secrets/secret-missing-error.ts";
@@ -15,6 +16,7 @@ const revealing: ReadonlySet<SecretFault> = new Set(["absent", "unlabelled", "re
 export function secretsOfRun(
   reader: Pick<SecretReader, "read">,
   ownNamespace: string,
+  isFleetCredential: (reference: SecretReference) => boolean,
 ): (reference: SecretReference) => Promise<string> {
   return async (reference) => {
     const { namespace, key } = reference;
@@ -22,9 +24,14 @@ export function secretsOfRun(
       return await reader.read(reference);
     } catch (error) {
       if (hasStatus(error, 403)) throw new SecretMissingError(reference, outOfReach(namespace));
-      const isOfTenant = !isPlatformNamespace(namespace) && namespace !== ownNamespace;
-      if (!isOfTenant || !(error instanceof SecretMissingError) || !revealing.has(error.finding.fault)) throw error;
-      const remedy = `Make one for this destination, with the key "${key}". Then run: kubectl ${offerArguments(reference)}`;
+      if (!(error instanceof SecretMissingError) || !revealing.has(error.finding.fault)) throw error;
+      if (isFleetCredential(reference)) {
+        const text = "holds the credentials of a GitRepo or HelmOp. Name a Secret that was made for this destination";
+        throw new SecretMissingError(reference, { fault: "reserved", text });
+      }
+      if (isPlatformNamespace(namespace) || namespace === ownNamespace) throw error;
+      const offer = shellCommand(["kubectl", ...offerArguments(reference)]);
+      const remedy = `Make one for this destination, with the key "${key}". Then run: ${offer}`;
       throw new SecretMissingError(reference, {
         fault: "absent",
         text: `does not exist, or is not offered to Signalman. ${remedy}`,

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { type CoreState, newCoreState } from "../../core/state/core-state.ts";
 import { backoffMs } from "../../core/delivery/stream/backoff.ts";
+import { isFleetCredential } from "../../core/fleet/is-fleet-credential.ts";
 import { isKubeconfigAmong } from "../../core/fleet/is-kubeconfig.ts";
 import { limits } from "../../core/limits.ts";
 import { repositoryPolicy } from "../../core/notification/resolving/repository-policy.ts";
@@ -233,7 +234,9 @@ export class Term {
       warn: (warning) => reporter.warn(warning),
     });
     const secrets = new SecretReader({ client, policy: this.#secretPolicy(), signal: this.#held });
-    const secret = secretsOfRun(secrets, this.#options.lease.split("/")[0] ?? "");
+    const secret = secretsOfRun(secrets, this.#options.lease.split("/")[0] ?? "", (it) =>
+      isFleetCredential(this.#state.inventory.gitRepos(), it),
+    );
     const accounts = new AccountClients({ own: github.clients, connect: github.connect, secret });
     const hostOf = connectHosts({
       gitHubClients: (account, signal) => accounts.of(account, signal),

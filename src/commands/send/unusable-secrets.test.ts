@@ -33,7 +33,7 @@ test("a Secret in a namespace that the install may not read is a warning, with t
   const stage = await start();
   await stage.install();
   expect((await afterDelivery(stage, "fleet-local")).said).toMatchInlineSnapshot(`
-    "signalman send: warning: the installed Signalman could not deliver this [SecretMissing]. Signalman may not read the Secret fleet-local/chat, so Notification fleet-local/chat cannot send. Add fleet-local to the chart's value secrets.namespaces:
+    "signalman send: warning: the installed Signalman could not deliver this [SecretMissing]. Signalman may not read the Secret fleet-local/chat, so Notification fleet-local/chat cannot send. Add fleet-local to the chart's value secrets.namespaces.
         helm upgrade signalman deploy/chart --namespace signalman --reset-then-reuse-values --wait --set-json 'secrets.namespaces=["fleet-default","fleet-local"]'
     "
   `);

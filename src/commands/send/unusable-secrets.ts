@@ -1,9 +1,10 @@
+import { project } from "../../core/fleet/project.ts";
 import { authorOf, type Rule } from "../../core/notification/rule.ts";
 import { secretNeedOf } from "../../core/state/secret-needs.ts";
-import { readInstall } from "../../kubernetes/install/read-install.ts";
 import { UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
-import { readableClusters } from "../../kubernetes/readable-clusters.ts";
+import { resources } from "../../kubernetes/resources.ts";
 import { type Call, messageOf } from "../command.ts";
+import { chooseInstall } from "../doctor/choose-install.ts";
 import type { Finding } from "../doctor/finding.ts";
 import { Remedies } from "../doctor/remedies.ts";
 import { secretFindings } from "../doctor/secret-findings.ts";
@@ -25,7 +26,8 @@ export function findingUnusableSecrets(call: Call): (rule: Rule) => Promise<read
   return async (rule) => {
     if (secretNeedOf(rule) === null) return [];
     try {
-      const { install, ...others } = await (sources ??= readSources(call));
+      const { install, findings, ...others } = await (sources ??= readSources(call));
+      if (others.candidates.length > 0) return findings;
       if (install === forbidden)
         return unchecked("you may not list Deployments. Apply the Notification, and look at its condition Delivering");
       return install === null ? [] : await secretFindings([{ rule, shownBy: [authorOf(rule)] }], { ...others, install });
@@ -36,9 +38,18 @@ export function findingUnusableSecrets(call: Call): (rule: Rule) => Promise<read
 }
 
 async function readSources({ connections, settings, env, signal }: Call) {
-  const client = await connections.kubernetes();
-  const reader = new UserReader(client, signal);
-  const install = await readInstall(reader);
-  const clusters = install === null || install === forbidden ? [] : await readableClusters(client, signal);
-  return { reader, install, clusters, remedies: new Remedies(settings, env) };
+  const reader = new UserReader(await connections.kubernetes(), signal);
+  const chosen = await chooseInstall(reader, settings.installNamespace);
+  const kinds = [
+    ["Cluster", resources.clusters],
+    ["GitRepo", resources.gitRepos],
+    ["HelmOp", resources.helmOps],
+  ] as const;
+  const lists = (chosen.install === null || chosen.install === forbidden ? [] : kinds).map(async ([kind, resource]) => {
+    const objects = await reader.list(resource);
+    return objects === forbidden ? [] : objects.flatMap((it) => project(it, { kind }) ?? []);
+  });
+  const records = (await Promise.all(lists)).flat();
+  const [clusters, gitRepos] = [records.filter((it) => it.kind === "Cluster"), records.filter((it) => it.kind === "GitRepo")];
+  return { ...chosen, reader, clusters, gitRepos, remedies: new Remedies(settings, env) };
 }

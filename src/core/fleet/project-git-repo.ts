@@ -8,6 +8,7 @@ import type { GitRepoRecord } from "./record.ts";
 
 /** Fleet's default (fleet-facts §1.1). */
 const pollingIntervalDefaultMs = 15_000;
+const secretFields = ["clientSecretName", "helmSecretName", "helmSecretNameForPaths", "ociRegistrySecret", "webhookSecret"];
 
 /** A GitRepo of `fleet.cattle.io/v1alpha1`; null if it has no identity. */
 export function projectGitRepo(object: RawObject, resource = "gitrepo"): GitRepoRecord | null {
@@ -19,6 +20,7 @@ export function projectGitRepo(object: RawObject, resource = "gitrepo"): GitRepo
   // Only an agent reads `valuesFrom`, so neither a poll nor a Job can quote it.
   const source = sourceOf(resource, object, false);
   const paths = pathsOf(spec);
+  const secretNames = secretFields.flatMap((it) => nameOf(spec[it]) || []);
   return {
     kind: "GitRepo",
     uid: metadata.uid,
@@ -34,6 +36,7 @@ export function projectGitRepo(object: RawObject, resource = "gitrepo"): GitRepo
     branch: nameOf(spec["branch"]),
     revision: nameOf(spec["revision"]),
     ...(paths.length > 0 && { paths }),
+    ...(secretNames.length > 0 && { secretNames }),
     paused: flagOf(spec["paused"]),
     pollingDisabled: flagOf(spec["disablePolling"]),
     pollingIntervalMs: pollingMs > 0 ? pollingMs : pollingIntervalDefaultMs,

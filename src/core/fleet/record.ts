@@ -38,6 +38,8 @@ export interface GitRepoRecord {
   readonly revision: string;
   /** The folders that the GitRepo reads (`pathsOf`). Absent if it reads the whole repository. */
   readonly paths?: readonly string[];
+  /** The Secrets that the spec names, with which Fleet reads git, charts or a registry. Absent if there is none. */
+  readonly secretNames?: readonly string[];
   readonly paused: boolean;
   readonly pollingDisabled: boolean;
   /** `spec.pollingInterval`, Fleet's default 15 s if unset. */

@@ -35,27 +35,39 @@ export interface Install {
   readonly rights: AccountRights;
 }
 
-/** null if no Deployment runs `signalman run`. Signalman may still run outside of the cluster. */
-export async function readInstall(reader: UserReader): Promise<OrForbidden<Install | null>> {
+/** One for each namespace in which a Deployment runs `signalman run`. `namespace` is "" for all. */
+export async function readInstalls(reader: UserReader, namespace: string): Promise<OrForbidden<readonly Install[]>> {
   const keeps = (it: RawObject) => argsOf(containerOf(it))[0] === "run";
-  const listed = await reader.list(resources.deployments, { labelSelector: installSelector, keeps });
+  const listed = await reader.list(resources.deployments, { namespace, labelSelector: installSelector, keeps });
   if (listed === forbidden) return forbidden;
   const all = await Promise.all(listed.map((it) => readDeployment(reader, it)));
   const watchers = all.filter((it) => it.settings.watcher);
+  return [...Map.groupBy(watchers, (it) => it.namespace).values()].flatMap((it) => installOf(reader, it) ?? []);
+}
+
+/** The Helm release of an object, and whether Fleet deploys that. `release` is "" if Helm does not manage the object. */
+export function managerOf({ metadata }: RawObject): Pick<Install, "namespace" | "release" | "isFromGit"> {
+  const { annotations, labels } = objectOf(metadata);
+  return {
+    namespace: nameOf(objectOf(annotations)["meta.helm.sh/release-namespace"]),
+    release: nameOf(objectOf(annotations)["meta.helm.sh/release-name"]),
+    isFromGit: "objectset.rio.cattle.io/hash" in objectOf(labels),
+  };
+}
+
+function installOf(reader: UserReader, watchers: readonly Awaited<ReturnType<typeof readDeployment>>[]): Install | null {
   const main = watchers.find((it) => it.settings.shardId === "") ?? watchers[0];
   if (main === undefined) return null;
   const { object, namespace, settings, isComplete } = main;
-  const { annotations, labels } = objectOf(object["metadata"]);
   const serviceAccount = nameOf(podOf(object)["serviceAccountName"]) || "default";
   const [source] = listOf(containerOf(object)["envFrom"]);
   const { name, requireSecretLabel, appMetrics, repositoryPolicy, agentCheckinIntervalMs, appId, gitHubToken } = settings;
   const secretName = nameOf(objectOf(objectOf(source)["secretRef"])["name"]);
   return {
+    ...managerOf(object),
     namespace,
-    release: nameOf(objectOf(annotations)["meta.helm.sh/release-name"]),
-    isFromGit: "objectset.rio.cattle.io/hash" in objectOf(labels),
     serviceAccount,
-    shards: watchers.filter((it) => it.namespace === namespace).map((it) => shardOf(it.object, it.settings.shardId)),
+    shards: watchers.map((it) => shardOf(it.object, it.settings.shardId)),
     settings: { name, requireSecretLabel, appMetrics, repositoryPolicy, agentCheckinIntervalMs },
     gitHub: isComplete ? { site: ownSite(settings), hasCredentials: appId !== 0 || gitHubToken !== "", secretName } : forbidden,
     rights: new AccountRights(reader, { namespace, name: serviceAccount }),

@@ -4,7 +4,7 @@ import { labelSelectorSchema } from "./label-selector-schema.ts";
 import { setOf, text } from "../../fields/shared-schemas.ts";
 
 /** The limit for the entries of `gitRepos.names` and of `gitRepos.namespaces`. A label selector can select more GitRepos. */
-const globsMax = 50;
+export const globsMax = 50;
 
 const pattern = (what: string) =>
   text({

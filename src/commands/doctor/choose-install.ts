@@ -1,0 +1,42 @@
+import { listNames } from "../../core/message/sentences/names.ts";
+import { type Install, readInstalls } from "../../kubernetes/install/read-install.ts";
+import { type OrForbidden, type UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
+import { resources } from "../../kubernetes/resources.ts";
+import { type Finding, notChecked } from "./finding.ts";
+
+export const defaultNamespace = "signalman";
+
+export interface Chosen {
+  /** null if there is none. forbidden if it is not known, and then a finding says why. */
+  readonly install: OrForbidden<Install | null>;
+  readonly findings: readonly Finding[];
+  /** The namespaces of the installs among which the user must choose. */
+  readonly candidates: readonly string[];
+}
+
+const unchecked = "Signalman's settings, grants and permissions";
+
+/**
+ * Finds the install that remedies may change, and that may get the GitHub App's keys. Whoever may create a Deployment can give it
+ * Signalman's label, and can write a Lease too. So without `namespace`, an install counts only if it is the only one, and is in the
+ * default namespace or has a permission that only a cluster admin can grant.
+ */
+export async function chooseInstall(reader: UserReader, namespace: string): Promise<Chosen> {
+  const installs = await readInstalls(reader, namespace);
+  if (installs === forbidden)
+    return { install: forbidden, findings: [notChecked(unchecked, "list Deployments")], candidates: [] };
+  const [install = null, ...others] = installs;
+  const isTrusted = async (it: Install) =>
+    it.namespace === (namespace || defaultNamespace) ||
+    (await it.rights.allows({ verb: "update", resource: resources.deliveries, namespace: "" })) === true;
+  if (install === null || (others.length === 0 && (await isTrusted(install)))) return { install, findings: [], candidates: [] };
+  const candidates = installs.map((it) => it.namespace).sort();
+  const message =
+    `${unchecked}: a Deployment with its label is in ${listNames(candidates, 0, Infinity)}. ` +
+    "Anyone who may create a Deployment can set that label, so name the namespace of your install with --signalman-namespace.";
+  return {
+    install: forbidden,
+    findings: [{ severity: "notChecked", code: "InstallNotChosen", message, commands: [] }],
+    candidates,
+  };
+}
