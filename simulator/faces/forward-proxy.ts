@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
 import { type AddressInfo, connect, type Socket } from "node:net";
 
-/** An HTTP proxy that supports only tunnels (CONNECT). It accepts any target, and resolves every host to this machine. */
+/** An HTTP proxy that supports only tunnels (CONNECT). It resolves every host to this machine. */
 export interface ForwardProxy {
   /** Includes a user name and password. */
   readonly url: string;
@@ -18,9 +18,11 @@ export interface ForwardProxyOptions {
   readonly status?: number;
   /** Data that the proxy sends right after its answer, before any data from the target. */
   readonly head?: string;
+  /** The only targets that it connects to, such as "hooks.example:443". Any other gets 403. By default it allows all. */
+  readonly allowed?: readonly string[];
 }
 
-export async function startForwardProxy({ status = 200, head = "" }: ForwardProxyOptions = {}): Promise<ForwardProxy> {
+export async function startForwardProxy({ status = 200, head = "", allowed }: ForwardProxyOptions = {}): Promise<ForwardProxy> {
   const asked: string[] = [];
   const headers: IncomingMessage["headers"][] = [];
   const sockets = new Set<Socket>();
@@ -33,8 +35,9 @@ export async function startForwardProxy({ status = 200, head = "" }: ForwardProx
     asked.push(request.url ?? "");
     headers.push(request.headers);
     keep(socket);
-    socket.write(`HTTP/1.1 ${status} Answer\r\n\r\n${head}`);
-    if (status !== 200) return;
+    const answer = allowed?.includes(request.url ?? "") === false ? 403 : status;
+    socket.write(`HTTP/1.1 ${answer} Answer\r\n\r\n${head}`);
+    if (answer !== 200) return;
     const target = connect(Number(new URL(`http://${request.url}`).port || 80), "127.0.0.1");
     keep(target);
     socket.pipe(target).pipe(socket);

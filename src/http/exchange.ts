@@ -4,6 +4,7 @@ import type { HttpResponse } from "./request.ts";
 import { encodingRefusal } from "./content-encoding.ts";
 import { EgressRefusedError } from "./egress.ts";
 import { HttpError, type HttpErrorCode } from "./http-error.ts";
+import { ProxyError } from "./proxy-tunnel.ts";
 import type { Clock } from "../clock/clock.ts";
 
 /** Receivers' answers are read for their status and a short error text only. */
@@ -114,7 +115,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
       const message = `the request to ${this.#receiver} is not valid HTTP: check its headers and method`;
       return new HttpError("InvalidRequest", { message, mayHaveArrived: false });
     }
-    const what = mayHaveArrived ? lostText(error, this.#receiver) : connectText(code, this.#receiver);
+    const what = mayHaveArrived ? lostText(error, this.#receiver) : connectText(error, this.#receiver);
     return new HttpError(mayHaveArrived ? "ConnectionLost" : "ConnectFailed", {
       message: code === "" ? what : `${what} (${code})`,
       mayHaveArrived,
@@ -133,7 +134,9 @@ function lostText(error: unknown, receiver: string): string {
   return isAnswer ? `${receiver} sent a response that is not valid HTTP` : `lost the connection to ${receiver}`;
 }
 
-function connectText(code: string, host: string): string {
+function connectText(error: unknown, host: string): string {
+  if (error instanceof ProxyError) return `no connection to ${host}: ${error.message}`;
+  const code = codeOf(error);
   switch (code) {
     case "ECONNREFUSED":
       return `${host} refused the connection`;
@@ -143,12 +146,6 @@ function connectText(code: string, host: string): string {
     case "UND_ERR_CONNECT_TIMEOUT":
     case "ETIMEDOUT":
       return `${host} did not accept a connection in time`;
-    case "ERR_PROXY_UNREACHABLE":
-      return `the proxy for ${host} cannot be reached`;
-    case "ERR_PROXY_REFUSED":
-      return `the proxy refused to connect to ${host}`;
-    case "ERR_PROXY_LOOKUP":
-      return `${host} could not be resolved here; --allow-egress HOST lets the proxy resolve it`;
     case "CERT_HAS_EXPIRED":
       return `the certificate of ${host} has expired`;
     case "ERR_TLS_CERT_ALTNAME_INVALID":

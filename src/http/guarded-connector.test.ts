@@ -192,7 +192,7 @@ describe("the egress guard also applies through a proxy (src/http/why-a-proxy-is
     expect(await failure(post(`http://hooks.corp.example:${port}`, options))).toMatchObject({
       code: "ConnectFailed",
       mayHaveArrived: false,
-      message: expect.stringContaining("--allow-egress HOST lets the proxy resolve it") as string,
+      message: expect.stringContaining("resolve it, add the host to --allow-egress (the chart's egress.allow)") as string,
     });
     const allowed = { ...options, egress: { strict: true, allow: ["corp.example"] } };
     expect(await post(`http://hooks.corp.example:${port}`, allowed)).toMatchObject({ status: 204 });
@@ -215,7 +215,7 @@ describe("the egress guard also applies through a proxy (src/http/why-a-proxy-is
     const error = await failure(post("http://127.0.0.1:9", { proxies: proxy.settings }));
     expect(proxy.headers).toMatchObject([{ "proxy-authorization": `Basic ${Buffer.from("ann:p@ss").toString("base64")}` }]);
     expect(error).toMatchObject({ code: "ConnectFailed", mayHaveArrived: false });
-    expect(error.message).toBe("the proxy refused to connect to 127.0.0.1:9 (ERR_PROXY_REFUSED)");
+    expect(error.message).not.toMatch(/ann|p@ss|p%40ss/);
   });
 
   test("nothing is sent if the proxy is down or sends unexpected data first", async () => {
@@ -223,7 +223,7 @@ describe("the egress guard also applies through a proxy (src/http/why-a-proxy-is
     const down = { https: "", http: "http://127.0.0.1:1", except: [] };
     expect(await failure(post(`http://127.0.0.1:${port}`, { proxies: down }))).toMatchObject({
       mayHaveArrived: false,
-      message: `the proxy for 127.0.0.1:${port} cannot be reached (ERR_PROXY_UNREACHABLE)`,
+      message: expect.stringContaining("(ERR_PROXY_UNREACHABLE)") as string,
     });
     const chatty = await startProxy({ head: "HTTP/1.1 200 OK\r\n\r\n" });
     expect(await failure(post(`http://127.0.0.1:${port}`, { proxies: chatty.settings }))).toMatchObject({

@@ -3,7 +3,7 @@ import { buildConnector } from "undici";
 import { checkedLookup } from "./checked-lookup.ts";
 import { type EgressGuard, EgressRefusedError } from "./egress.ts";
 import { proxyFor, type ProxySettings } from "./proxy-choice.ts";
-import { openTunnel, ProxyError } from "./proxy-tunnel.ts";
+import { openTunnel, passByName, ProxyError } from "./proxy-tunnel.ts";
 import type { Resolve } from "./resolve.ts";
 
 export interface ConnectorOptions {
@@ -15,6 +15,8 @@ export interface ConnectorOptions {
   readonly onDeparture: () => void;
   readonly resolve?: Resolve;
 }
+
+const unresolved = `the host could not be resolved here. To let the proxy resolve it, ${passByName}`;
 
 /**
  * An undici connector that checks the address before it connects, with or without a proxy (src/http/why-a-proxy-is-given-addresses.md). undici does not
@@ -30,18 +32,19 @@ export function createGuardedConnector(guard: EgressGuard, options: ConnectorOpt
     const reason = isIP(hostname) === 0 ? null : guard.refusal(hostname, hostname);
     if (reason !== null) return callback(new EgressRefusedError(hostname, reason), null);
     const port = target.port || (target.protocol === "https:" ? "443" : "80");
-    const proxy = proxyFor(proxies, { protocol: target.protocol, hostname, port });
+    const { protocol } = target;
+    const proxy = proxyFor(proxies, { protocol, hostname, port });
     if (proxy === null) return connect(target, callback);
     const through = (host: string) =>
-      openTunnel({ proxy, host, port, timeoutMs, onDeparture }, (error, socket) => {
+      openTunnel({ proxy, protocol, host, isResolved: host !== hostname, port, timeoutMs, onDeparture }, (error, socket) => {
         if (socket === null) callback(error ?? new Error("no tunnel"), null);
-        else if (target.protocol === "https:") connect({ ...target, httpSocket: socket }, callback);
+        else if (protocol === "https:") connect({ ...target, httpSocket: socket }, callback);
         else callback(null, socket);
       });
     if (isIP(hostname) !== 0 || guard.trustsName(hostname)) return through(hostname);
     lookup(hostname, (error, addresses) => {
       if (error instanceof EgressRefusedError) return callback(error, null);
-      if (error !== null) return callback(new ProxyError("ERR_PROXY_LOOKUP", `${hostname} could not be resolved`), null);
+      if (error !== null) return callback(new ProxyError("ERR_PROXY_LOOKUP", unresolved), null);
       // Proxies have IPv4 more often than IPv6.
       through((addresses.find((it) => it.family === 4) ?? addresses[0])?.address ?? "");
     });

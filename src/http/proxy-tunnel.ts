@@ -2,7 +2,7 @@ import { type ClientRequestArgs, request as requestPlain } from "node:http";
 import { request as requestTls } from "node:https";
 import type { Socket } from "node:net";
 
-/** Why a tunnel failed. `connectText` (exchange.ts) explains each `code`. Never contains the proxy's credentials. */
+/** Why a tunnel failed, with the remedy. It names neither the proxy nor the target, because both URLs may come from a Secret. */
 export class ProxyError extends Error {
   override readonly name = "ProxyError";
   readonly code: "ERR_PROXY_UNREACHABLE" | "ERR_PROXY_REFUSED" | "ERR_PROXY_LOOKUP";
@@ -13,10 +13,17 @@ export class ProxyError extends Error {
   }
 }
 
+export const passByName = "add the host to --allow-egress (the chart's egress.allow)";
+const bypass = "add the host to NO_PROXY (the chart's proxy.exclude)";
+
 interface Tunnel {
   readonly proxy: URL;
+  /** The target's protocol, which decides the setting that `proxy` comes from. */
+  readonly protocol: string;
   /** The target that the proxy connects to: an address, or a name that the proxy is trusted to resolve. */
   readonly host: string;
+  /** True if `host` is an address in place of the URL's host name. */
+  readonly isResolved: boolean;
   readonly port: string;
   readonly timeoutMs: number;
   /** See HttpClientOptions. */
@@ -27,10 +34,8 @@ interface Tunnel {
  * Asks a proxy for a tunnel (CONNECT, RFC 9110 §9.3.6). Calls the callback once, with an error or a socket to the target. The
  * proxy's own address is not guarded, because the administrator configures it.
  */
-export function openTunnel(
-  { proxy, host, port, timeoutMs, onDeparture }: Tunnel,
-  callback: (error: Error | null, socket: Socket | null) => void,
-): void {
+export function openTunnel(tunnel: Tunnel, callback: (error: Error | null, socket: Socket | null) => void): void {
+  const { proxy, host, port, timeoutMs, onDeparture } = tunnel;
   const isTls = proxy.protocol === "https:";
   const authority = `${host.includes(":") ? `[${host}]` : host}:${port}`;
   const options: ClientRequestArgs = {
@@ -50,8 +55,9 @@ export function openTunnel(
     if (error !== null) request.destroy();
     callback(error, socket);
   };
-  const unreachable = (what: string) => done(new ProxyError("ERR_PROXY_UNREACHABLE", what), null);
-  const refused = (status = 0) => done(new ProxyError("ERR_PROXY_REFUSED", `the proxy answered ${status}`), null);
+  const unreachable = (what: string) =>
+    done(new ProxyError("ERR_PROXY_UNREACHABLE", `${what}. Check ${settingOf(tunnel)}, or ${bypass}`), null);
+  const refused = (status = 0) => done(new ProxyError("ERR_PROXY_REFUSED", explainRefusal(status, tunnel)), null);
   const timer = setTimeout(() => unreachable("the proxy did not answer in time"), timeoutMs);
   request.once("connect", ({ statusCode = 0 }, socket: Socket, head) => {
     // Bytes that arrive before we have sent anything are not from the target.
@@ -62,7 +68,7 @@ export function openTunnel(
   });
   // An answer in place of the tunnel, by a server that does not know CONNECT.
   request.once("response", ({ statusCode }) => refused(statusCode));
-  request.on("error", () => unreachable("the proxy cannot be reached"));
+  request.on("error", ({ code = "no answer" }: NodeJS.ErrnoException) => unreachable(`the proxy cannot be reached: ${code}`));
   const depart = () => {
     try {
       onDeparture();
@@ -72,6 +78,19 @@ export function openTunnel(
     }
   };
   request.once("socket", (socket) => socket.once(isTls ? "secureConnect" : "connect", depart));
+}
+
+function explainRefusal(status: number, tunnel: Tunnel): string {
+  const answered = `the proxy answered ${status}`;
+  if (status === 407) return `${answered}. Set its user and password in ${settingOf(tunnel)}, preferably through a Secret`;
+  if (status < 400) return `${answered}, but opened no tunnel. Check that ${settingOf(tunnel)} names an HTTP proxy`;
+  const remedy = `that the proxy allows and can reach the host and port, or ${bypass}`;
+  if (!tunnel.isResolved) return `${answered}. Check ${remedy}`;
+  return `${answered} for the host's address. To give it the name instead, ${passByName}. Otherwise check ${remedy}`;
+}
+
+function settingOf({ protocol }: Tunnel): string {
+  return protocol === "https:" ? "HTTPS_PROXY (the chart's proxy.https)" : "HTTP_PROXY (the chart's proxy.http)";
 }
 
 function authorizationOf({ username, password }: URL): Readonly<Record<string, string>> {

@@ -92,7 +92,9 @@ test("setup ends before an App is registered if it could not fetch the keys", as
   const { env } = await behindProxy(407);
   const { code, text } = await signalman(["setup", "--port=0"], env).ended;
   expect(code).toBe(1);
-  expect(text).toMatch(/^signalman setup: \S+ does not answer: the proxy answered 407\. Check HTTPS_PROXY/);
+  expect(text).toMatch(
+    /^signalman setup: \S+ does not answer: the proxy answered 407\. Set its user and password in HTTPS_PROXY/,
+  );
 });
 
 test("setup fetches the App's keys through the proxy", async () => {
