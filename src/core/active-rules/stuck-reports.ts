@@ -1,7 +1,7 @@
 import { nextAddress } from "../delivery/sending/next-address.ts";
-import { isCleanup } from "../delivery/stream/cleanup-identity.ts";
+import { canFail } from "../delivery/storage/reported-failure.ts";
 import { markUnsaved } from "../delivery/stream/state.ts";
-import { type StreamState, isMuted, isPending } from "../delivery/stream/stream.ts";
+import { type StreamState, isPending } from "../delivery/stream/stream.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 import { forgetOldest } from "../git/forget-oldest.ts";
 import type { InquiryAnswer } from "../git/inquiry-answer.ts";
@@ -45,10 +45,11 @@ export function findStuck(state: CoreState, now: number): void {
     const wait = waitOf(state, stream, now);
     let stuck: Wait | undefined;
     if (wait !== null) {
-      // A wait goes on through newer messages and other causes, until the stream delivers something.
-      const earlierMs = before.get(stream.key) ?? stream.stuck?.sinceMs ?? Infinity;
+      // A wait goes on through newer messages and other causes, until the stream delivers something or gets another repository.
+      const key = `${stream.key} ${repositoryKeyOf(stream.repo)}`;
+      const earlierMs = before.get(key) ?? stream.stuck?.sinceMs ?? Infinity;
       const sinceMs = Math.min(wait.sinceMs, earlierMs > stream.lastSentMs ? earlierMs : Infinity);
-      waits.sinceMs.set(stream.key, sinceMs);
+      waits.sinceMs.set(key, sinceMs);
       const hasError = wait.cause === "history" && gitErrorOf(state, stream) !== undefined;
       const dueMs = sinceMs + (hasError ? overdueAfterErrorMs : overdueMs);
       if (now >= dueMs) stuck = { ...wait, sinceMs };
@@ -82,8 +83,7 @@ function gitErrorOf(state: CoreState, { identity, rule, repo }: StreamState): st
 /** What the stream's next report waits for; null if the stream has nothing to report, or is meant to be silent. */
 function waitOf(state: CoreState, stream: StreamState, now: number): Wait | null {
   const { rule, awaitsGitSinceMs, awaitsDetailsSinceMs, staleCommit, orphanedFor } = stream;
-  if (rule === null || rule.suspended || rule.isFormer === true) return null;
-  if (isMuted(stream) || orphanedFor === "moved" || isCleanup(stream.identity)) return null;
+  if (rule === null || !canFail(stream)) return null;
   const [message] = stream.queue;
   if (message !== undefined) return waitToSend(state, { stream, rule }, message.createdMs);
   const patienceMs = isOnHost(rule.config) ? Infinity : rule.timing.maxHoldMs;

@@ -201,6 +201,18 @@ test("a former receiver that rejects its resolve does not make the Notification 
   expect(it.stage.reports.get("pagerduty")?.failing).toBeNull();
 });
 
+test("a pager that rejects the resolve of a deleted GitRepo makes the Notification fail, also after a restart", async () => {
+  await using it = await startOutage(["pay"]);
+  it.answerWith(() => ({ status: 404, headers: {}, body: "" }));
+  it.fleet.removeGitRepo("pay");
+  await it.pass();
+  expect(it.attemptsAt("/pagerduty").at(-1)?.body).toContain("resolve");
+  expect(it.stage.reports.get("pagerduty")?.failing?.code).toBe("NotFound");
+  await it.stage.restart();
+  await it.pass();
+  expect(it.stage.reports.get("pagerduty")?.failing?.code).toBe("NotFound");
+});
+
 test("a chat whose URL was edited gets nothing more at the former one", async () => {
   await using it = await startOutage(["pay"]);
   it.told();

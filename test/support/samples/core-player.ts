@@ -3,6 +3,8 @@ import type { NotificationReport, NotificationWarning } from "../../../src/core/
 import type { DeliveryDocument } from "../../../src/core/delivery/stream/delivery-document.ts";
 import type { Note, Send } from "../../../src/core/delivery/stream/effect.ts";
 import type { Outcome } from "../../../src/core/delivery/stream/outcome.ts";
+import type { InquiryAnswer } from "../../../src/core/git/inquiry-answer.ts";
+import type { Inquiry } from "../../../src/core/git/inquiry.ts";
 import { anyRepository } from "../../../src/core/notification/resolving/repository-policy.ts";
 import { type CoreInput, dueMs, step } from "../../../src/core/step.ts";
 import { noOthers } from "./rollout-inputs.ts";
@@ -32,6 +34,8 @@ export class CorePlayer {
   readonly warnings: NotificationWarning[] = [];
   /** The head of every branch; "" if the host does not say. */
   head = "";
+  /** Answers the other questions to the git host. */
+  answer: (inquiry: Inquiry) => InquiryAnswer = () => ({ kind: "noRepository", reason: "" });
   outcome: Outcome | ((send: Send) => Outcome) = { kind: "delivered" };
   now = Date.UTC(2026, 10, 23, 12);
 
@@ -68,7 +72,7 @@ export class CorePlayer {
       }
       if (effect.kind === "ask") {
         const isKnown = effect.inquiry.kind === "branchHead" && this.head !== "";
-        const answer = isKnown ? ({ kind: "head", sha: this.head } as const) : ({ kind: "noRepository", reason: "" } as const);
+        const answer = isKnown ? ({ kind: "head", sha: this.head } as const) : this.answer(effect.inquiry);
         return [{ kind: "answered", inquiry: effect.inquiry, askedMs: this.now, answer }];
       }
       if (effect.kind === "checkSecrets") return [this.#checked(effect.needs)];

@@ -9,7 +9,7 @@ import { numberFront, renewFront, forgetUnanswered } from "../stream/queue.ts";
 import { meansUnsettled } from "../stream/event-meaning.ts";
 import { type DeliveryState, markUnsaved, markUnsavedWithoutUrgency } from "../stream/state.ts";
 import { becomeQueued, becomeStoring, becomeStored, becomeSending, deferUntil } from "../stream/front.ts";
-import { type StreamState, isMuted } from "../stream/stream.ts";
+import { type StreamState, isSilenced } from "../stream/stream.ts";
 import { hasOnlyUnchanged, nextAddress } from "./next-address.ts";
 import { awaitSettlingStages } from "./settling-stages.ts";
 import { SideLanes } from "./side-lanes.ts";
@@ -149,17 +149,6 @@ function ruleToSendBy(state: DeliveryState, stream: StreamState): Rule | null {
 /** True if one of the stream's GitRepos has changed and was not judged since. */
 function isToBeJudged({ toJudge }: DeliveryState, { gitRepoUid, memberUids }: StreamState): boolean {
   return toJudge.has(gitRepoUid) || memberUids.some((it) => toJudge.has(it));
-}
-
-/**
- * True if the stream must not send because it is moved, muted or suspended. A muted or suspended stream still closes its pending
- * marks (reports/commits/orphan.ts).
- */
-function isSilenced(stream: StreamState): boolean {
-  const { marksCommits, keepsRow } = traitsOf(stream.destinationType);
-  const isClosing = keepsRow && stream.orphanedFor === "vacant" && stream.queue[0]?.event === "GitRepoRemoved";
-  const isMutedNow = (isMuted(stream) && !isClosing) || stream.rule?.suspended === true;
-  return stream.orphanedFor === "moved" || (isMutedNow && !marksCommits);
 }
 
 /** Moves the stream's first message towards the phase "stored", as far as is possible now. */

@@ -1,6 +1,7 @@
+import { traitsOf } from "../../destination/traits.ts";
 import { isCleanup } from "../stream/cleanup-identity.ts";
 import type { DeliveryState } from "../stream/state.ts";
-import { type StreamState, isMuted, isPending } from "../stream/stream.ts";
+import { type StreamState, isPending, isSilenced } from "../stream/stream.ts";
 
 /**
  * After this many failed writes in a row (some 5 s), waiting messages count as failing. One or two failures are only a conflict
@@ -9,13 +10,23 @@ import { type StreamState, isMuted, isPending } from "../stream/stream.ts";
 const saveFailuresMax = 5;
 
 /**
+ * True if the stream's errors and waits count, in conditions, gauges and Deliveries. They do not if the stream may not send, or only
+ * tidies up a place that is no longer reported to: users have nothing to fix. The last webhooks of a deleted GitRepo do count.
+ */
+export function canFail(stream: StreamState): boolean {
+  const { identity, rule, orphanedFor, destinationType } = stream;
+  if (isCleanup(identity) || rule?.isFormer === true || isSilenced(stream)) return false;
+  if (orphanedFor === "") return true;
+  const { marksCommits, keepsRow } = traitsOf(destinationType);
+  return rule !== null && (orphanedFor === "vacant" || !(marksCommits || keepsRow));
+}
+
+/**
  * Returns the last error if a message is pending, else the error of the rule's `when`, else why a report is stuck, else "". A
- * withdrawn message no longer counts as failing. Neither does a stream about a place that is no longer reported to, such as a
- * former repository: users have nothing to fix.
+ * withdrawn message no longer counts as failing.
  */
 export function failureOf(stream: StreamState): string {
-  if (isCleanup(stream.identity) || stream.rule?.isFormer === true || (stream.orphanedFor === "unreported" && isMuted(stream)))
-    return "";
+  if (!canFail(stream)) return "";
   return (isPending(stream) ? stream.lastError : "") || stream.conditionError || (stream.stuck?.reason ?? "");
 }
 

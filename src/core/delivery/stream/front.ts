@@ -156,6 +156,10 @@ export function postponeGivingUp(stream: Tries, now: number): void {
   change(stream, { triedSinceMs: Math.max(stream.triedSinceMs, now - limits.giveUpMs + triedAgainMs) });
 }
 
+export function forgetError(stream: Tries): void {
+  change(stream, { lastError: "" });
+}
+
 export function resetFront(stream: Tries): void {
   startWith(stream, {});
 }

@@ -42,6 +42,11 @@ export function stopAwaitingDetails(stream: Obstacles): void {
   change(stream, { awaitsDetailsSinceMs: Infinity });
 }
 
+/** Ends every wait for the git host. A wait that is still needed starts again with the next verdict. */
+export function stopAwaitingHost(stream: Obstacles): void {
+  change(stream, { awaitsGitSinceMs: Infinity, awaitsDetailsSinceMs: Infinity });
+}
+
 /** True while the stream waits for any answer of the git host. */
 export function awaitsHost({ awaitsGitSinceMs, awaitsDetailsSinceMs }: Obstacles): boolean {
   return awaitsGitSinceMs !== Infinity || awaitsDetailsSinceMs !== Infinity;

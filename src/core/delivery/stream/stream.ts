@@ -61,6 +61,17 @@ export function isMuted({ orphanedFor, rule, queue }: Pick<StreamState, "orphane
   return isLeft && event !== "AppRemoved" && !(event === "GitRepoRemoved" && (endsFailure === true || endsRollout !== undefined));
 }
 
+/**
+ * True if the stream must not send because it is moved, muted or suspended. A muted or suspended stream still closes its pending
+ * marks (reports/commits/orphan.ts).
+ */
+export function isSilenced(stream: StreamState): boolean {
+  const { marksCommits, keepsRow } = traitsOf(stream.destinationType);
+  const isClosing = keepsRow && stream.orphanedFor === "vacant" && stream.queue[0]?.event === "GitRepoRemoved";
+  const isMutedNow = (isMuted(stream) && !isClosing) || stream.rule?.suspended === true;
+  return stream.orphanedFor === "moved" || (isMutedNow && !marksCommits);
+}
+
 export type ReportingRule = Pick<StreamIdentity, "notification" | "destination" | "target">;
 
 export function identityOf(

@@ -14,6 +14,8 @@ import type { Pass } from "../pass.ts";
 import { isOnHost } from "../../destination/kinds.ts";
 import { recordJournal, observeRepository, observeRecreation } from "../../delivery/stream/observed.ts";
 import { followRule, followGitRepo } from "../../delivery/stream/attachment.ts";
+import { forgetError } from "../../delivery/stream/front.ts";
+import { noteStuck, stopAwaitingHost } from "../../delivery/stream/obstacles.ts";
 import { dropQueue, dropUnplaced } from "../../delivery/stream/queue.ts";
 import { forgetCommits, renewEpochs } from "../../delivery/stream/received.ts";
 import { forgetStoredIntents } from "../../delivery/stream/saves.ts";
@@ -44,6 +46,7 @@ export function attachStream(
   resume(state, stream, now);
   followRule(stream, rule, markNameOf(rule, gitRepo));
   if (isOfAnother) {
+    stopAwaitingHost(stream);
     // The host refused a write to the former repository, but may accept one to the new repository.
     if (isOnHost(rule.config) && stream.front.phase === "parked") dropQueue(stream);
     // Finish the former repository's queue first: commits of two repositories cannot be compared.
@@ -61,6 +64,8 @@ function resetForRepository(stream: StreamState, commit: string): void {
   forgetCommits(stream);
   forgetStoredIntents(stream);
   forgetRows(stream);
+  forgetError(stream);
+  noteStuck(stream, undefined);
   if (stream.apps !== undefined) recordApps(stream, { ...stream.apps, commit: "", rolledBackFrom: "" });
   // Unplaced messages are about the former repository's commits, and were never stored.
   dropUnplaced(stream);

@@ -10,7 +10,7 @@ import { undivided } from "../../notification/resolving/target-set.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
 import { resultOf } from "./commit-results.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
-import { forgetRefusedMarks } from "./refused-marks.ts";
+import { forgetRefusedMarks, wasAlwaysRefused } from "./refused-marks.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { hasLeft, isGreen, isOpen, mayHaveChanged } from "../../pull-requests/ledger.ts";
 import { isAskedFor, namedPullRequests } from "../changes/pull-request-news.ts";
@@ -21,7 +21,7 @@ import { isCleanup } from "../../delivery/stream/cleanup-identity.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
 import { type Orphaned, beginOrphanhood } from "../../delivery/stream/orphanhood.ts";
-import { stopAwaitingDetails, stopAwaitingGit, noteConditionError, awaitGit } from "../../delivery/stream/obstacles.ts";
+import { stopAwaitingHost, noteConditionError, awaitGit } from "../../delivery/stream/obstacles.ts";
 import { finishByRule } from "../../delivery/stream/attachment.ts";
 import { withAllRemoved } from "../changes/since-last-run.ts";
 import { withPagesOf } from "../../message/links/commit-urls.ts";
@@ -37,8 +37,7 @@ export const orphanKeptMs = 86_400_000;
  */
 export function orphan(state: DeliveryState, { stream, reason, knowledge = nothingKnown }: Left, now: number): void {
   // If the stream resumes, its wait for git history starts again.
-  stopAwaitingGit(stream);
-  stopAwaitingDetails(stream);
+  stopAwaitingHost(stream);
   if (stream.orphanedFor !== reason) {
     beginOrphanhood(stream, reason, now);
     noteConditionError(stream, "");
@@ -198,9 +197,10 @@ function isStillReporting(stream: StreamState): boolean {
   );
 }
 
-function abandon({ key, rule, queue, destinationType, lastError: reason }: StreamState): DeliveryEffect[] {
-  // The messages of a suspended rule were not tried, so they do not count as abandoned.
-  if (rule === null || (rule.suspended && !traitsOf(destinationType).marksCommits)) return [];
+function abandon(stream: StreamState): DeliveryEffect[] {
+  const { key, rule, queue, destinationType, lastError: reason } = stream;
+  // Nothing is lost if there is no mark to close, or if the messages were not tried because their rule is suspended.
+  if (rule === null || (traitsOf(destinationType).marksCommits ? wasAlwaysRefused(stream) : rule.suspended)) return [];
   return queue.map((message) => ({ kind: "note", note: { kind: "abandoned", stream: key, message, rule, reason } }));
 }
 

@@ -7,14 +7,19 @@ import type { StreamState } from "../../delivery/stream/stream.ts";
 /** The codes that mean that the repository is missing or denies access. The other codes are faults of the account. */
 const refusals: ReadonlySet<string> = new Set<ParkCode>(["NotFound", "Gone", "NotInstalled", "NotOnGitHub", "Refused"]);
 
+/** True if the repository refuses the stream, and has never accepted a message of it. */
+export function wasAlwaysRefused({ front, acknowledged }: StreamState): boolean {
+  return acknowledged === null && front.phase === "parked" && refusals.has(front.parkedFor);
+}
+
 /**
  * Forgets the marks that were only intended, if the repository refuses the stream: there is nothing to close. A repository that
  * has taken a mark before may also have taken one whose answer a crash has lost, so its marks all stay. Returns true if any was
  * forgotten.
  */
 export function forgetRefusedMarks(stream: StreamState): boolean {
-  const { front, journal, acknowledged } = stream;
-  if (acknowledged !== null || front.phase !== "parked" || !refusals.has(front.parkedFor)) return false;
+  if (!wasAlwaysRefused(stream)) return false;
+  const { journal } = stream;
   const intended = mayBePending(journal).filter((it) => it.shows === "unknown");
   if (intended.length === 0) return false;
   recordJournal(stream, withShownStates(journal, new Map(intended.map(({ commit }) => [commit, ""]))));
