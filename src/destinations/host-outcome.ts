@@ -1,4 +1,5 @@
 import type { Outcome, ParkCode } from "../core/delivery/stream/outcome.ts";
+import { exclusionAdvice } from "../core/destination/no-account.ts";
 import type { HostFailure } from "../ports/git-host.ts";
 
 /**
@@ -26,8 +27,14 @@ export function hostOutcome(failure: HostFailure, { isWrite }: { isWrite: boolea
         ? { kind: "unknown", reason, settledMs: failure.settledMs }
         : { kind: "retry", reason, notBeforeMs: 0, endpointUntilMs: 0 };
     case "refused":
-      return { kind: "park", code: parkCode(failure.status), reason };
+      return { kind: "park", code: parkCode(failure.status), reason: explainFailure(failure) };
   }
+}
+
+/** The reason of a failure for a destination's status. Commands such as `wait` and `setup` have no GitRepo to exclude. */
+export function explainFailure(failure: HostFailure): string {
+  const isDenied = failure.kind === "refused" && failure.only === undefined && [403, 404].includes(failure.status);
+  return isDenied ? `${failure.reason}. ${exclusionAdvice}` : failure.reason;
 }
 
 function parkCode(status: number): ParkCode {

@@ -5,6 +5,7 @@ import { forgetOldest } from "../core/git/forget-oldest.ts";
 import { repositoryKey } from "../core/git/parse-repository.ts";
 import type { Repository } from "../core/git/relation.ts";
 import { limits } from "../core/limits.ts";
+import { explainFailure } from "../destinations/host-outcome.ts";
 import type { GitHost, HostFailure, HostGit } from "../ports/git-host.ts";
 import type { HostAnswer, Question, RepositoryHost } from "../ports/ports.ts";
 import type { Log } from "../telemetry/log.ts";
@@ -134,7 +135,7 @@ export class GitReader implements RepositoryHost {
   }
 
   async #failed(asker: Asker, failure: HostFailure): Promise<Failed> {
-    const { reason } = failure;
+    const reason = explainFailure(failure);
     const later = (retryAtMs = 0): Failed => ({ kind: "unavailable", retryAtMs, reason });
     const denied: Failed = asker.host.expectsAccess ? later() : { kind: "noRepository", reason };
     switch (failure.kind) {

@@ -8,9 +8,13 @@ import type { HostName } from "./hosts.ts";
 export const noOwnAccountText =
   'Signalman has neither a GitHub App nor a token. Set APP_ID and PRIVATE_KEY, or GITHUB_TOKEN. "signalman setup" makes a GitHub App';
 
+/** For every error about a repository that Signalman cannot write to. */
+export const exclusionAdvice =
+  "If the repository is somebody else's, suspend this destination for the GitRepo in an override (docs/reference/git-hosts.md#somebody-elses-repository)";
+
 /** For a repository that is on none of the hosts of a GitHub account. */
 export function notOnGitHubText(repository: Repository, hosts: Site["hosts"]): string {
-  return `Signalman connects to GitHub on ${[...hosts].join(", ")}, not to ${repository.host}. ${remedyFor(repository)}`;
+  return `Signalman connects to GitHub on ${[...hosts].join(", ")}, not to ${repository.host}. ${remedyFor(repository)}. ${exclusionAdvice}`;
 }
 
 /** For a repository that is not on the server of a Gitea or GitLab account. */

@@ -1,5 +1,6 @@
 import type { Octokit } from "@octokit/rest";
 import type { Probot } from "probot";
+import { exclusionAdvice } from "../../core/destination/no-account.ts";
 import { forgetOldest } from "../../core/git/forget-oldest.ts";
 import { repositoryKey } from "../../core/git/parse-repository.ts";
 import type { Repository } from "../../core/git/relation.ts";
@@ -100,9 +101,11 @@ export class AppClients implements GitHubClients {
     } catch (error) {
       if (statusOf(error) !== 404) throw error;
       const remedy =
-        `Install it there, or name another repository. If the GitHub App is private and ${owner} does not own it, ` +
+        `Install it there. If the GitHub App is private and ${owner} does not own it, ` +
         "first make it public or internal, or use a second GitHub App with auth.appSecretRef (docs/reference/install.md#several-organizations)";
-      throw new NotInstalledError(`the GitHub App is not installed on ${owner}/${name}. ${remedy}`, { cause: error });
+      throw new NotInstalledError(`the GitHub App is not installed on ${owner}/${name}. ${remedy}. ${exclusionAdvice}`, {
+        cause: error,
+      });
     }
   }
 

@@ -93,9 +93,19 @@ export function markedYaml(mark: string): string {
   return found[0]!.text;
 }
 
-/** Adds to an override the example of its page that it names in `overrides`. */
+/** The destinations on the git host of the default that the chart installs. */
+const installedDefault = `apiVersion: signalman.dev/v1alpha1
+kind: ClusterNotification
+metadata: { name: deployments }
+spec:
+  destinations:
+    - { name: status, github: { commitStatus: {} } }
+    - { name: pr, github: { pullRequestComment: {} } }`;
+
+/** Adds to an override the default that it names in `overrides`: an example of its page, or the one of the install. */
 export function withDefault<Example extends Block>(example: Example, all: readonly Block[]): Example {
   const [, name] = /^ {2}overrides: (.+)/m.exec(example.text) ?? [];
   const found = name && all.find((it) => it.file === example.file && it.text.includes(`metadata:\n  name: ${name}\n`));
-  return found ? { ...example, text: `${found.text}\n---\n${example.text}` } : example;
+  const text = found ? found.text : name === "deployments" && installedDefault;
+  return text ? { ...example, text: `${text}\n---\n${example.text}` } : example;
 }

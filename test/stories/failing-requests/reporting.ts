@@ -38,6 +38,8 @@ export class Reporting {
   readonly clock: VirtualClock;
   /** The cause in the Notification's condition `Delivering`; null while that is True. */
   failing: NotificationReport["failing"] = null;
+  /** The same for each of several Notifications. */
+  readonly failingByName = new Map<string, NotificationReport["failing"]>();
   /** Every try that failed, for the message of a failed test. */
   readonly tries: string[] = [];
   readonly #network: FaultyNetwork;
@@ -77,6 +79,7 @@ export class Reporting {
       instance: { name: "", cluster: "c", shard: "" },
       note: (effect) => {
         if (effect.kind === "report") this.failing = effect.report.failing;
+        if (effect.kind === "report") this.failingByName.set(effect.report.notification.name, this.failing);
         if (effect.kind === "note" && "reason" in effect.note) this.tries.push(`${effect.note.kind}: ${effect.note.reason}`);
       },
       signal: this.#abort.signal,
