@@ -25,6 +25,7 @@ describe("a Secret of Fleet's", () => {
     ["GitRepo", "webhookSecret", "auth"],
     ["HelmOp", "helmSecretName", "auth"],
     ["GitRepo", "branch", "gitcredential"],
+    ["GitRepo", "branch", "ocistorage"],
   ] as const;
 
   describe.each(Object.entries(states))("%s gets no command", (_, arrange) => {

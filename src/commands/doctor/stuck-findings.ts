@@ -1,6 +1,7 @@
 import type { Use } from "../../core/active-rules/preflight/uses.ts";
 import type { StreamState } from "../../core/delivery/stream/stream.ts";
 import { isHostKind, isOnHost } from "../../core/destination/kinds.ts";
+import { traitsOf } from "../../core/destination/traits.ts";
 import { repositoryKeyOf } from "../../core/git/parse-repository.ts";
 import { listNames } from "../../core/message/sentences/names.ts";
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
@@ -25,9 +26,11 @@ interface Sources {
  */
 export function stuckFindings(uses: readonly Use[], sources: Sources): readonly Finding[] {
   const { state, isShown, now } = sources.survey;
-  const streams = [...state.delivery.streams.values()].filter((it) => isHostKind(it.destinationType));
-  const accepting = new Set(streams.filter((it) => it.lastSentMs > 0).map((it) => repositoryKeyOf(it.repo)));
-  const stuck = [...state.delivery.streams.values()].flatMap(({ stuck: own, identity, destinationType, repo }) => {
+  const streams = [...state.delivery.streams.values()];
+  // A comment proves nothing, because it also counts as sent if there is no pull request to write to.
+  const written = streams.filter((it) => traitsOf(it.destinationType).marksCommits && it.lastSentMs > 0);
+  const accepting = new Set(written.map((it) => repositoryKeyOf(it.repo)));
+  const stuck = streams.flatMap(({ stuck: own, identity, destinationType, repo }) => {
     if (own === undefined || !isShown(identity.gitRepoNamespace)) return [];
     const key = repositoryKeyOf(repo);
     const mayBeForeign = isHostKind(destinationType) && !accepting.has(key) && sources.denied.has(keyOf(identity.notification));

@@ -1,9 +1,12 @@
 import type { GitRepoRecord } from "./record.ts";
 
-/** True if a GitRepo or a HelmOp uses this Secret. Fleet takes `gitcredential` for a GitRepo that names none. */
+/** Fleet uses these for a GitRepo that names no Secret. */
+const defaultNames: readonly string[] = ["gitcredential", "ocistorage"];
+
+/** True if a GitRepo or a HelmOp uses this Secret. */
 export function isFleetCredential(
   gitRepos: Iterable<GitRepoRecord>,
   { namespace, name }: { namespace: string; name: string },
 ): boolean {
-  return name === "gitcredential" || [...gitRepos].some((it) => it.namespace === namespace && it.secretNames?.includes(name));
+  return defaultNames.includes(name) || [...gitRepos].some((it) => it.namespace === namespace && it.secretNames?.includes(name));
 }

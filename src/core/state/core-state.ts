@@ -123,7 +123,7 @@ export type Foreseen = ForeseenFailure | "unchecked";
 
 /** What core/active-rules/stuck-reports.ts remembers of the reports that wait. */
 interface Waits {
-  /** When each stream began to wait, by stream key. */
+  /** When each stream began to wait, by stream key and repository. */
   sinceMs: Map<string, number>;
   /** When the next waiting report will count as stuck; Infinity if none will. */
   dueMs: number;

@@ -11,9 +11,14 @@ export const hookWith = (name: string, key = "token") =>
 export function addRejectedReports(stage: DoctorStage, reason = "NotInstalled"): void {
   const player = new LookingAhead();
   const message = "the GitHub App is not installed";
-  player.outcome = { kind: "retry", reason: message, notBeforeMs: 0, endpointUntilMs: 0 };
+  const rejected = { kind: "retry", reason: message, notBeforeMs: 0, endpointUntilMs: 0 } as const;
+  // A comment for a commit without a pull request needs no request.
+  player.outcome = ({ rule }) => (rule.destination === "pr" ? { kind: "delivered" } : rejected);
   player.restart(
-    notified("/deployments", "destinations: [{ name: status, github: { commitStatus: {} } }]"),
+    notified(
+      "/deployments",
+      "destinations: [{ name: status, github: { commitStatus: {} } }, { name: pr, github: { pullRequestComment: {} } }]",
+    ),
     ...labelledCluster("c0", {}),
   );
   player.head = shaOf("one");
