@@ -411,8 +411,8 @@ spec:
                         type: boolean
                       overridable:
                         description: "Only in a ClusterNotification. The fields that a tenant's Notification may change and still inherit this
-                          destination's secrets, beside those that say when it is sent. Default: none without a grant, all with
-                          one."
+                          destination's secrets, beside those that say when it is sent. One list limits a grant in every target.
+                          Default: none without a grant, all with one."
                         type: array
                         maxItems: 67
                         items:
@@ -2069,8 +2069,8 @@ spec:
                               type: boolean
                             overridable:
                               description: "Only in a ClusterNotification. The fields that a tenant's Notification may change and still inherit this
-                                destination's secrets, beside those that say when it is sent. Default: none without a grant, all
-                                with one."
+                                destination's secrets, beside those that say when it is sent. One list limits a grant in every
+                                target. Default: none without a grant, all with one."
                               type: array
                               maxItems: 67
                               items:

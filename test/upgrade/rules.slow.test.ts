@@ -9,6 +9,7 @@ import { type Resolution, resolveRules } from "../../src/core/notification/resol
 import type { Rule } from "../../src/core/notification/rule.ts";
 import type { Notification } from "../../src/core/notification/schema/notification.ts";
 import { parseNotification } from "../../src/core/notification/schema/parse-notification.ts";
+import { placedDestinations } from "../../src/core/notification/schema/placed-destinations.ts";
 import { root } from "../repository/docs/markdown.ts";
 import { gitRepo } from "../modules/notifications/make-notification.ts";
 
@@ -96,19 +97,26 @@ function drawNotification(dice: Dice, metadata: { name: string; namespace?: stri
     : [];
 }
 
-function resultOf(resolution: Resolution, all: readonly Notification[]) {
+/** In 0.4.0, `overridable` limits a grant only in the targets that have it. This writes it into each entry of its destination. */
+function withListsEverywhere(notification: Notification): Notification {
+  const copy = structuredClone(notification);
+  const entries = placedDestinations(copy.spec).map((it) => it.written);
+  for (const { name, overridable } of entries.filter((it) => it.overridable !== undefined))
+    for (const entry of entries.filter((it) => it.name === name)) Object.assign(entry, { overridable });
+  return copy;
+}
+
+function resultOf(resolution: Resolution, all: readonly Notification[], namespace: string) {
   const plain = (rules: readonly Rule[]) => rules.map((it) => ({ ...it, levels: undefined, when: it.when?.source }));
   const codes = (problems: Resolution["problems"]) =>
     problems.map(({ notification, problem }) => JSON.stringify([notification, problem.code, problem.path])).sort();
   const defaults = new Set(all.filter((it) => it.identity.namespace === "").map((it) => it.identity.name));
   // In 0.4.0, an override for some GitRepos wrongly changes the events of all clusters.
   const narrow = all.filter((it) => it.spec.gitRepos !== undefined && defaults.has(it.identity.name));
-  const unaffected = namespaces.filter((namespace) => narrow.every((it) => it.identity.namespace !== namespace));
-  const gitRepos = namespaces.flatMap((namespace) =>
-    ["shop", "pay"].map((name) => gitRepo({ namespace, name, labels: { team: name } })),
-  );
+  const unaffected = narrow.every((it) => it.identity.namespace !== namespace) ? [namespace] : [];
+  const gitRepos = ["shop", "pay"].map((name) => gitRepo({ namespace, name, labels: { team: name } }));
   return {
-    problems: codes(resolution.problems),
+    problems: codes(resolution.problems.filter((it) => [namespace, ""].includes(it.notification.namespace))),
     clusters: unaffected.map((it) => [plain(resolution.clusterRulesOf(it)), resolution.stageSourcesOf(it).key]),
     rules: gitRepos.map((it) => plain(resolution.rulesOf(it).rules)),
     conflicts: gitRepos.map((it) => codes(resolution.rulesOf(it).problems)),
@@ -126,7 +134,11 @@ test.skipIf(!isKnown)("Notifications that were valid in 0.4.0 resolve to the sam
     const dice = new Dice(seed);
     const all = places.flatMap((it) => drawNotification(dice, it));
     const resolution = resolveRules(all, { policy });
-    expect(resultOf(resolution, all), `seed ${seed}`).toEqual(resultOf(released(all, { policy }), all));
+    const [asWritten, guarded] = [released(all, { policy }), released(all.map(withListsEverywhere), { policy })];
+    for (const namespace of namespaces) {
+      const expected = resultOf(namespace === "granted" ? guarded : asWritten, all, namespace);
+      expect(resultOf(resolution, all, namespace), `seed ${seed}, ${namespace}`).toEqual(expected);
+    }
     if (resolution.rulesOf(gitRepo()).rules.some((it) => it.levels !== undefined)) overridden += 1;
   }
   expect(overridden).toBeGreaterThan(500);

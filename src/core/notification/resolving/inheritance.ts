@@ -54,6 +54,8 @@ export interface Override {
   /** The Notifications' specs and targets, whose own fields apply to every destination. */
   readonly around: readonly (object | undefined)[];
   readonly trust: Trust;
+  /** What a grant opens if the destination has no `overridable` in this target. Undefined opens all fields. */
+  readonly openedByGrant?: readonly string[] | undefined;
 }
 
 export interface Inheritance {
@@ -79,16 +81,16 @@ export function inherit(upper: WrittenDestination, override: Override): Inherita
 
 /**
  * The fields that the override changes although they are closed to its namespace. A grant opens all fields, unless the
- * destination lists the open ones in `overridable`. Repeating the inherited value is not a change.
+ * destination has `overridable` in any target. Repeating the inherited value is not a change.
  */
-function closedChanges(upper: WrittenDestination, { destinations, around, trust }: Override): readonly string[] {
-  const { overridable } = upper;
-  if (trust === "platform" || (trust === "granted" && overridable === undefined)) return [];
+function closedChanges(upper: WrittenDestination, { destinations, around, trust, openedByGrant }: Override): readonly string[] {
+  const overridable = upper.overridable ?? (trust === "granted" ? openedByGrant : []);
+  if (trust === "platform" || overridable === undefined) return [];
   const inherited = fieldsOf({ ...upper, webhook: upper.webhook && withPreset(upper.webhook) });
   const closed = [...around.flatMap((it) => givenIn(it)), ...destinations.flatMap((it) => [...fieldsOf(it)])]
     .filter(([field, value]) => !openFields.has(field) && !isSameValue(value, inherited.get(field)))
     .map(([field]) => field)
-    .filter((field) => overridable?.includes(field) !== true);
+    .filter((field) => !overridable.includes(field));
   return [...new Set(closed)];
 }
 

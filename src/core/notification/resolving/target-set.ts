@@ -59,9 +59,20 @@ export function wholeDestination(specs: Specs, place: Place): WrittenDestination
 /** Applies the lower levels to the highest that has the destination; null if none has it. `trust` is that level's in the others. */
 export function inheritanceOf(specs: Specs, place: Place, trust: Trust): Inheritance | null {
   const [upper, ...destinations] = specs.flatMap((it) => destinationIn(it, place) ?? []);
-  return upper === undefined
-    ? null
-    : inherit(upper, { destinations, around: levelsOfTarget(specs.slice(1), place.target), trust });
+  if (upper === undefined) return null;
+  const openedByGrant = trust === "granted" ? overridableElsewhere(specs[0] ?? {}, place.destination) : undefined;
+  return inherit(upper, { destinations, around: levelsOfTarget(specs.slice(1), place.target), trust, openedByGrant });
+}
+
+/**
+ * The `overridable` of the spec's entry, or else the fields that every target's list has; undefined if there is no list. It must
+ * limit a grant in all targets, because an override can move clusters to another target, or add a target.
+ */
+function overridableElsewhere(spec: WrittenSpec, destination: string): readonly string[] | undefined {
+  const listIn = (it: Pick<WrittenSpec, "destinations">) =>
+    it.destinations?.find(({ name }) => name === destination)?.overridable;
+  const lists = (spec.targets ?? []).map(listIn).filter((it) => it !== undefined);
+  return listIn(spec) ?? lists[0]?.filter((field) => lists.every((it) => it.includes(field)));
 }
 
 export function targetOf(spec: WrittenSpec, name: string): WrittenTarget | undefined {

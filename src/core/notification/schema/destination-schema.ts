@@ -74,7 +74,7 @@ const platformFields = {
     .max(overridableFields.length)
     .optional()
     .describe(
-      "Only in a ClusterNotification. The fields that a tenant's Notification may change and still inherit this destination's secrets, beside those that say when it is sent. Default: none without a grant, all with one.",
+      "Only in a ClusterNotification. The fields that a tenant's Notification may change and still inherit this destination's secrets, beside those that say when it is sent. One list limits a grant in every target. Default: none without a grant, all with one.",
     ),
   final: z
     .boolean()
