@@ -26,7 +26,7 @@ export const platformNamespace = "fleet-default";
 export interface SharedSetting {
   readonly word: PrivateWord;
   readonly grants: readonly RepositoryGrant[];
-  readonly secret: (reference: SecretReference) => string;
+  readonly secret: (reference: SecretReference, send: Send) => string;
   /** Answers a webhook. `seen` is the part of the request that counts as the output of the GitRepo's namespace. */
   readonly receive: (request: HttpRequest, send: Send) => { readonly seen: unknown; readonly answer: Promise<HttpResponse> };
 }
@@ -137,7 +137,7 @@ export class SharedCluster {
           this.#note(send.message.gitRepo.namespace, `webhook ${send.stream}`, seen);
           return answer;
         },
-        secret: async (reference) => secret(reference),
+        secret: async (reference) => secret(reference, send),
         inSlot: (slot, work) => slots.inSlot(slot, work),
         histories,
       }),

@@ -67,7 +67,7 @@ export function drawTenant(seed: number): Tenant {
   };
 }
 
-const secretRef = (name: string) => ({ namespace: "signalman", name, key: "value" });
+export const secretRef = (name: string) => ({ namespace: "signalman", name, key: "value" });
 const timing = { settle: "5s", errorGrace: "10s" };
 
 /** Each kind of a webhook's secrets is in one of these. */
@@ -95,19 +95,31 @@ const logTo = (url: string) => ({ name: "log", events: eventTypes, order: "every
 const platformLog = { timing, destinations: [logTo(sharedUrl)] };
 const tenantLog = { timing, destinations: [logTo("https://log.example.com"), { name: "same", webhook: { url: sharedUrl } }] };
 
+interface SharedStory {
+  readonly word: PrivateWord;
+  readonly tenant: Tenant | null;
+  /** The spec of the ClusterNotification, if it is not `platformSpec`. */
+  readonly platform?: object;
+  /** Called for each Secret that is read for a request. */
+  readonly onSecret?: (reference: SecretReference, send: Send) => void;
+}
+
 /**
  * The platform deploys three commits of its private repository, of which the last fails. The tenant deploys the same, each a
  * little earlier or later, so that it both asks first and finds answers in the cache.
  */
-export async function playShared({ word, tenant }: { word: PrivateWord; tenant: Tenant | null }): Promise<SharedCluster> {
+export async function playShared({ word, tenant, platform = platformSpec, onSecret }: SharedStory): Promise<SharedCluster> {
   const cluster: SharedCluster = new SharedCluster({
     word,
     grants: tenant?.grants ?? [],
-    secret: (reference) => secretOf(reference, word),
+    secret: (reference, send) => {
+      onSecret?.(reference, send);
+      return secretOf(reference, word);
+    },
     receive: (request, send) => receive(request, { send, tenant, cluster }),
   });
   const { fleet } = cluster.addFleet(platformNamespace, cluster.git);
-  cluster.notify({ namespace: "", name: "all" }, platformSpec);
+  cluster.notify({ namespace: "", name: "all" }, platform);
   cluster.notify({ namespace: platformNamespace, name: "log" }, platformLog);
   fleet.addCluster({ name: word });
   for (const [round, sha] of shas.entries()) {
