@@ -1,5 +1,6 @@
 import { type Document, isMap, isSeq, LineCounter, type Node, parseAllDocuments } from "yaml";
 import { formerEventsIn, pathAsWritten } from "../../core/notification/schema/former-events.ts";
+import { metadataProblems } from "../../core/notification/schema/metadata-problems.ts";
 import { formatProblem } from "../../core/notification/schema/problem.ts";
 import type { Notification } from "../../core/notification/schema/notification.ts";
 import { type ParsedNotification, parseNotification } from "../../core/notification/schema/parse-notification.ts";
@@ -149,7 +150,7 @@ function checkObject(
     return { file, line, column, code: "AmbiguousYaml", message };
   });
   const parsed = parseNotification(value);
-  const problems = parsed.kind === "invalid" ? parsed.problems.map(place) : [];
+  const problems = [...metadataProblems(value), ...(parsed.kind === "invalid" ? parsed.problems : [])].map(place);
   return { findings: [...words, ...problems], notification: { object: value, parsed, place } };
 }
 
