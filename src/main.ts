@@ -1,3 +1,5 @@
+import { once } from "node:events";
+import { setTimeout as delay } from "node:timers/promises";
 import { overview } from "./settings/settings-help.ts";
 import { type Subcommand, subcommands } from "./settings/subcommands.ts";
 import { stopOnSignals } from "./stop-on-signals.ts";
@@ -47,14 +49,25 @@ const commands: Readonly<Record<Subcommand, () => Promise<Command>>> = {
   setup: async () => (await import("./commands/setup.ts")).setup,
 };
 
-const signal = stopOnSignals();
-// EPIPE is not a failure: the reader closed the pipe, as in `signalman check . | head`.
-process.stdout.on("error", (error: NodeJS.ErrnoException) => process.exit(error.code === "EPIPE" ? 0 : 1));
+/** Exits when both readers have taken all output, or have closed their pipes. A failure's code is not replaced by 0. */
+async function exitAfterOutput(code: number): Promise<void> {
+  process.exitCode ||= code;
+  const written = Promise.all([stdout, stderr].map((it) => new Promise((resolve) => it.write("", resolve))));
+  // A log collector that has stopped reading must not block the shutdown of a Pod.
+  const lastLogsMs = 500;
+  await (process.argv[2] === "run" ? Promise.race([written, stopped.then(() => delay(lastLogsMs))]) : written);
+  // Wait before the exit. V8's background compiler may need the main thread for a garbage collection, while an exiting main
+  // thread waits for the compiler: a deadlock (nodejs/node#54918). With our heap flags, 56 of 900 processes that exited while
+  // busy hung; after a moment without JavaScript, 0 of 750.
+  const lastCompilationsMs = 50;
+  setTimeout(() => process.exit(), lastCompilationsMs);
+}
 
+const signal = stopOnSignals();
+const stopped = once(signal, "abort");
 const { env, stdin, stdout, stderr } = process;
-const exitCode = await main(process.argv.slice(2), { env, stdin, stdout, stderr, signal });
-// Wait before the exit. V8's background compiler may need the main thread for a garbage collection, while an exiting main
-// thread waits for the compiler: a deadlock (nodejs/node#54918). With our heap flags, 56 of 900 processes that exited while
-// busy hung; after a moment without JavaScript, 0 of 750.
-const lastCompilationsMs = 50;
-stdout.write("", () => setTimeout(() => process.exit(exitCode), lastCompilationsMs));
+// EPIPE is not a failure: the reader closed the pipe, as in `signalman check . | head`.
+stdout.once("error", (error: NodeJS.ErrnoException) => void exitAfterOutput(error.code === "EPIPE" ? 0 : 1));
+// Every write to a closed pipe fails again. That must not crash the process while the other stream has a reader.
+for (const stream of [stdout, stderr]) stream.on("error", () => {});
+await exitAfterOutput(await main(process.argv.slice(2), { env, stdin, stdout, stderr, signal }));
