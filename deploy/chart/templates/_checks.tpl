@@ -17,7 +17,7 @@ Checks that values.schema.json cannot express, such as values that contradict ea
     {{- fail "publicUrl is set, but github.enabled is false: GitHub's webhooks need a GitHub App. Leave one of them out." -}}
   {{- end -}}
   {{- if and $values.ingress.enabled (not (has $url.path (list "" "/"))) -}}
-    {{- fail (printf "publicUrl has the path %s, which the Ingress would not strip. Remove the path, or set ingress.enabled=false and route %s/api/github/webhooks to /api/github/webhooks of the Service signalman yourself." $url.path (trimSuffix "/" $values.publicUrl)) -}}
+    {{- fail (printf "publicUrl has the path %s, which the Ingress would not strip. Remove the path, or set ingress.enabled=false and route %s to /api/github/webhooks of the Service signalman yourself." (include "signalman.word" $url.path) (print (trimSuffix "/" $values.publicUrl) "/api/github/webhooks" | include "signalman.word")) -}}
   {{- end -}}
 {{- else if or $values.ingress.className $values.ingress.annotations $values.ingress.tlsSecretName -}}
   {{- fail "ingress has settings, but no Ingress is created without publicUrl. Set publicUrl to where GitHub reaches Signalman, like https://signalman.example.com." -}}
@@ -51,7 +51,7 @@ Checks that values.schema.json cannot express, such as values that contradict ea
 {{- if and $values.clusterNotification.enabled (not (include "signalman.hasGitHost" .)) -}}
   {{- range $values.clusterNotification.spec.destinations -}}
     {{- if and .github (not .github.auth) -}}
-      {{- fail (printf "clusterNotification has the destination %s on GitHub, but github.enabled is false. Set gitea.apiUrl or gitlab.apiUrl, replace it with a webhook in clusterNotification.spec.destinations, or give it github.auth." .name) -}}
+      {{- fail (printf "clusterNotification has the destination %s on GitHub, but github.enabled is false. Set gitea.apiUrl or gitlab.apiUrl, replace it with a webhook in clusterNotification.spec.destinations, or give it github.auth." (include "signalman.word" .name)) -}}
     {{- end -}}
   {{- end -}}
 {{- end -}}
@@ -61,8 +61,10 @@ Checks that values.schema.json cannot express, such as values that contradict ea
 {{- define "signalman.checkImage" -}}
 {{- $image := .Values.image -}}
 {{- $suffix := regexFind "[:@][^/]*$" $image.repository -}}
-{{- $remedy := printf "Set image.repository=%s and image.tag" (trimSuffix $suffix $image.repository) -}}
-{{- if regexMatch "@sha[0-9]+$" $suffix -}}
+{{- $remedy := printf "Set image.repository=%s and image.tag" (trimSuffix $suffix $image.repository | include "signalman.word") -}}
+{{- if and $suffix (not (regexMatch `^[\w.:/@\[\]-]+$` $image.repository)) -}}
+  {{- fail (printf "image.repository is %s, which is not the name of an image. Write one such as registry.example.com/signalman." (include "signalman.word" $image.repository)) -}}
+{{- else if regexMatch "@sha[0-9]+$" $suffix -}}
   {{- /* The repository `name@sha256` and a hash as the tag make a valid image. */ -}}
   {{- if not $image.tag -}}
     {{- fail (printf "image.repository is %s, which begins a digest, but image.tag is empty. Set image.tag to the hash." $image.repository) -}}

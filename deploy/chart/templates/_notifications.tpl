@@ -35,7 +35,7 @@ The Notifications and ClusterNotifications that the values ask for, by signalman
 {{- $shape := "Write an entry as a manifest: { metadata: { name: NAME, namespace: NAMESPACE }, spec: { destinations: [...] } }" -}}
 {{- $namespace := (.entry.metadata).namespace -}}
 {{- with omit .entry "apiVersion" "kind" "metadata" "spec" "status" -}}
-  {{- fail (printf "%s has %s, but its fields are apiVersion, kind, metadata and spec. %s" $.place (keys . | sortAlpha | join ", ") $shape) -}}
+  {{- fail (printf "%s has %s, but its fields are apiVersion, kind, metadata and spec. %s" $.place (keys . | sortAlpha | include "signalman.words") $shape) -}}
 {{- end -}}
 {{- if not (.entry.metadata).name -}}
   {{- fail (printf "%s has no metadata.name. %s" .place $shape) -}}
@@ -48,7 +48,7 @@ The Notifications and ClusterNotifications that the values ask for, by signalman
 {{- else if not $namespace -}}
   {{- fail (printf "%s has no metadata.namespace. Name that of its GitRepos, such as fleet-default, or write kind: ClusterNotification for all namespaces." .place) -}}
 {{- else if include "signalman.lacksNamespace" (dict "root" .root "namespace" $namespace) -}}
-  {{- fail (printf "%s has the namespace %s, which this cluster lacks. Name that of its GitRepos, or run: kubectl create namespace %s" .place $namespace $namespace) -}}
+  {{- fail (printf "%s has the namespace %s, which this cluster lacks. Name that of its GitRepos, or run: %s" .place $namespace (include "signalman.command" (list "kubectl" "create" "namespace" $namespace))) -}}
 {{- end -}}
 {{- end }}
 

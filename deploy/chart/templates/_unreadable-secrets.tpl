@@ -6,7 +6,10 @@
 {{- range $object := include "signalman.wantedNotifications" . | fromJson -}}
   {{- range include "signalman.secretReferences" $object.spec | fromJsonArray -}}
     {{- $namespace := $object.metadata.namespace | default .namespace -}}
-    {{- if not $namespace -}}
+    {{- if not (include "signalman.isValidReference" .) -}}
+      {{- $found := printf "name %s, namespace %s, key %s" (include "signalman.word" .name) (include "signalman.word" .namespace) (join "," .keys | include "signalman.word") -}}
+      {{- $lines = append $lines (printf "%s has a reference to a Secret that is not valid: %s. Names have lowercase letters, digits, dashes and dots; a key may also have capitals and underscores. Correct the reference." $object.place $found) -}}
+    {{- else if not $namespace -}}
       {{- $lines = append $lines (printf "%s names the Secret %s without a namespace, which a ClusterNotification needs. Add `namespace` beside the Secret's name." $object.place .name) -}}
     {{- else if and .namespace (ne .namespace $namespace) -}}
       {{- $lines = append $lines (printf "%s names the Secret %s/%s, but may use only those in %s. Create it there, and remove `namespace` beside its name." $object.place .namespace .name $namespace) -}}
@@ -22,7 +25,10 @@
   {{- $_ := unset $secrets (print $.Release.Namespace "/" .secretName) -}}
 {{- end -}}
 {{- $allowed := $values.secrets.namespaces | default list -}}
-{{- $needed := $allowed -}}
+{{- /* An entry that is not a namespace's name allows nothing, and Helm could read it as a further value in --set. */ -}}
+{{- $needed := list -}}
+{{- range $allowed }}{{ if regexMatch "^[-a-z0-9]+$" . }}{{ $needed = append $needed . }}{{ end }}{{ end -}}
+{{- $listed := toJson $needed -}}
 {{- $forbidden := list -}}
 {{- range $id, $secret := $secrets -}}
   {{- if not (or (has "*" $allowed) (has .namespace $allowed)) -}}
@@ -36,8 +42,9 @@
 {{- end -}}
 {{- /* One remedy has all namespaces, because each --set replaces the whole list. It comes last, because they must exist. */ -}}
 {{- if $forbidden -}}
-  {{- $remedy := printf "Upgrade with: --reset-then-reuse-values --set 'secrets.namespaces={%s}'" (join "," $needed) -}}
-  {{- $lines = append $lines (printf "Signalman may not read %s, because secrets.namespaces is %s.\n    %s" (join " or " $forbidden) (toJson $allowed) $remedy) -}}
+  {{- $flags := list (list "--reset-then-reuse-values") (list "--set" (printf "secrets.namespaces={%s}" (join "," $needed))) -}}
+  {{- $remedy := print "Upgrade with: " (include "signalman.command" $flags) -}}
+  {{- $lines = append $lines (printf "Signalman may not read %s, because secrets.namespaces is %s.\n    %s" (join " or " $forbidden) $listed $remedy) -}}
 {{- end -}}
 {{- uniq $lines | toJson -}}
 {{- end }}
@@ -57,32 +64,64 @@
 {{- toJson $found -}}
 {{- end }}
 
+{{/* "true" if a Secret could have the names in a reference, or else "". Other text could add values to --set or --from-literal. */}}
+{{- define "signalman.isValidReference" -}}
+{{- $isValid := and (regexMatch "^[a-z0-9][-.a-z0-9]*$" .name) (regexMatch "^([a-z0-9][-a-z0-9]*)?$" .namespace) -}}
+{{- if and $isValid (regexMatch `^[-.\w]*$` (join "" .keys)) }}true{{ end -}}
+{{- end }}
+
 {{/* Lines about what the cluster lacks of one `secret`, as a JSON list. Their commands work in this order. */}}
 {{- define "signalman.secretFaults" -}}
 {{- $secret := .secret -}}
 {{- $subject := printf "The Secret %s/%s of %s" $secret.namespace $secret.name $secret.place -}}
-{{- $arguments := printf "%s --namespace %s" $secret.name $secret.namespace -}}
+{{- $arguments := list $secret.name (list "--namespace" $secret.namespace) -}}
 {{- $stored := lookup "v1" "Secret" $secret.namespace $secret.name -}}
 {{- $lines := list -}}
 {{- if include "signalman.lacksNamespace" (dict "root" .root "namespace" $secret.namespace) -}}
-  {{- $lines = append $lines (printf "A Secret's namespace does not exist: kubectl create namespace %s" $secret.namespace) -}}
+  {{- $command := list "kubectl" "create" "namespace" $secret.namespace -}}
+  {{- $lines = append $lines (print "A Secret's namespace does not exist: " (include "signalman.command" $command)) -}}
 {{- end -}}
 {{- if $stored -}}
   {{- range $secret.keys -}}
     {{- if not (hasKey ($stored.data | default dict) .) -}}
-      {{- $patch := dict "stringData" (dict . "VALUE") | toJson -}}
-      {{- $lines = append $lines (printf "%s has no key %q: kubectl patch secret %s --patch '%s'" $subject . $arguments $patch) -}}
+      {{- $patch := list "--patch" (dict "stringData" (dict . "VALUE") | toJson) -}}
+      {{- $command := concat (list "kubectl" "patch" "secret") $arguments (list $patch) -}}
+      {{- $lines = append $lines (printf "%s has no key %q: %s" $subject . (include "signalman.command" $command)) -}}
     {{- end -}}
   {{- end -}}
 {{- else -}}
-  {{- $command := print "kubectl create secret generic " $arguments -}}
-  {{- range $secret.keys }}{{ $command = printf "%s --from-literal=%s=VALUE" $command . }}{{ end -}}
-  {{- $lines = append $lines (printf "%s does not exist: %s" $subject $command) -}}
+  {{- $command := concat (list "kubectl" "create" "secret" "generic") $arguments -}}
+  {{- range $secret.keys }}{{ $command = append $command (list "--from-literal=" (print . "=VALUE")) }}{{ end -}}
+  {{- $lines = append $lines (printf "%s does not exist: %s" $subject (include "signalman.command" $command)) -}}
 {{- end -}}
 {{- if and .requireLabel (include "signalman.lacksLabel" $stored) -}}
-  {{- $lines = append $lines (printf "%s needs a label: kubectl label secret %s --overwrite signalman.dev/secret=true" $subject $arguments) -}}
+  {{- $command := concat (list "kubectl" "label" "secret") $arguments (list (list "--overwrite") "signalman.dev/secret=true") -}}
+  {{- $lines = append $lines (printf "%s needs a label: %s" $subject (include "signalman.command" $command)) -}}
+{{- end -}}
+{{- with and $lines (include "signalman.credentialsOwner" (dict "root" .root "namespace" $secret.namespace "name" $secret.name)) -}}
+  {{- $lines = list (printf "%s holds the credentials of %s. Do not label or change it: whoever edits a Notification could have them sent anywhere. Name a Secret that only Signalman uses." $subject .) -}}
 {{- end -}}
 {{- toJson $lines -}}
+{{- end }}
+
+{{/* What Fleet uses the Secret `name` in `namespace` for, such as "GitRepo shop", or else "". */}}
+{{- define "signalman.credentialsOwner" -}}
+{{- /* Fleet uses these two if a GitRepo names no Secret. */ -}}
+{{- $owner := ternary "GitRepos that name no Secret" "" (has .name (list "gitcredential" "ocistorage")) -}}
+{{- $fields := list "clientSecretName" "helmSecretName" "helmSecretNameForPaths" "ociRegistrySecret" "webhookSecret" "defaultClientSecretName" -}}
+{{- range $kind := list "GitRepoRestriction" "HelmOp" "GitRepo" -}}
+  {{- if $.root.Capabilities.APIVersions.Has (print "fleet.cattle.io/v1alpha1/" $kind) -}}
+    {{- range $object := (lookup "fleet.cattle.io/v1alpha1" $kind $.namespace "").items -}}
+      {{- /* A GitRepoRestriction has no spec. */ -}}
+      {{- range $fields -}}
+        {{- if eq (get ($object.spec | default $object) . | toString) $.name -}}
+          {{- $owner = print $kind " " (include "signalman.word" $object.metadata.name) -}}
+        {{- end -}}
+      {{- end -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- $owner -}}
 {{- end }}
 
 {{/* "true" if a Secret is not labelled for Signalman, or else "". */}}

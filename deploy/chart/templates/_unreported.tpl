@@ -44,7 +44,7 @@
   {{- $isOverride := and (eq .kind "Notification") (or .spec.overrides (has .metadata.name $defaults)) -}}
   {{- range .spec.destinations -}}
     {{- if and $object.place (not $isOverride) (kindIs "map" .github) (not .github.auth) -}}
-      {{- $lines = append $lines (printf "%s has the destination %s on GitHub, where this install has no account. Give it github.auth, or write gitea or gitlab with apiUrl and auth." $object.place .name) -}}
+      {{- $lines = append $lines (printf "%s has the destination %s on GitHub, where this install has no account. Give it github.auth, or write gitea or gitlab with apiUrl and auth." $object.place (include "signalman.word" .name)) -}}
     {{- end -}}
   {{- end -}}
 {{- end -}}

@@ -15,13 +15,20 @@ ignores such objects without a word. Only `matchLabels` is compared, because kub
     {{- $remedies := list -}}
     {{- range $prometheus := $all -}}
       {{- $flags := list -}}
+      {{- $isValid := true -}}
       {{- range $name, $value := dig "spec" $kind.selector "matchLabels" dict $prometheus -}}
         {{- if ne (get $labels $name) $value -}}
-          {{- $flags = append $flags (printf "--set-string '%s.labels.%s=%s'" $kind.value (replace "." `\.` $name) $value) -}}
+          {{- $flags = append $flags (list "--set-string" (printf "%s.labels.%s=%s" $kind.value (replace "." `\.` $name) $value)) -}}
+          {{- /* The API server does not validate a selector, and Helm would read text after a comma as a further value. */ -}}
+          {{- $isValid = and $isValid (regexMatch `^[-./\w]+$` $name) (regexMatch `^[-.\w]*$` $value) -}}
         {{- end -}}
       {{- end -}}
-      {{- if $flags -}}
-        {{- $remedies = append $remedies (printf "For %s/%s, upgrade with: --reset-then-reuse-values %s" $prometheus.metadata.namespace $prometheus.metadata.name (join " " $flags)) -}}
+      {{- $id := include "signalman.word" (print $prometheus.metadata.namespace "/" $prometheus.metadata.name) -}}
+      {{- if not $isValid -}}
+        {{- $remedies = append $remedies (printf "The %s of %s has a label that is not valid. Correct it there." $kind.selector $id) -}}
+      {{- else if $flags -}}
+        {{- $command := include "signalman.command" (prepend $flags (list "--reset-then-reuse-values")) -}}
+        {{- $remedies = append $remedies (printf "For %s, upgrade with: %s" $id $command) -}}
       {{- end -}}
     {{- end -}}
     {{- if and $all (eq (len $remedies) (len $all)) -}}
