@@ -56,6 +56,12 @@ test("a closed stdout cuts neither stderr nor the exit code", async () => {
   expect(await exited).toBe(1);
 });
 
+test.each(["wait", "send"])("a closed stdout does not end %s with success", async (subcommand) => {
+  const { child, exited } = start([subcommand, "--unknown"], "stdout");
+  child.stdout.destroy();
+  expect(await exited).toBe(2);
+});
+
 test.each(streams)("run ends after one SIGTERM, although nobody reads its %s", async (full) => {
   const { child, exited, idle } = start(["run", "--no-app", "--no-watcher"], full);
   await idle;

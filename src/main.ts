@@ -66,8 +66,10 @@ async function exitAfterOutput(code: number): Promise<void> {
 const signal = stopOnSignals();
 const stopped = once(signal, "abort");
 const { env, stdin, stdout, stderr } = process;
-// EPIPE is not a failure: the reader closed the pipe, as in `signalman check . | head`.
-stdout.once("error", (error: NodeJS.ErrnoException) => void exitAfterOutput(error.code === "EPIPE" ? 0 : 1));
+// EPIPE is not a failure: the reader closed the pipe, as in `signalman check . | head`. But the exit code of `wait` and
+// `send` says that something was deployed or delivered, so they run to their end.
+if (!["wait", "send"].includes(process.argv[2] ?? ""))
+  stdout.once("error", (error: NodeJS.ErrnoException) => void exitAfterOutput(error.code === "EPIPE" ? 0 : 1));
 // Every write to a closed pipe fails again. That must not crash the process while the other stream has a reader.
 for (const stream of [stdout, stderr]) stream.on("error", () => {});
 await exitAfterOutput(await main(process.argv.slice(2), { env, stdin, stdout, stderr, signal }));
