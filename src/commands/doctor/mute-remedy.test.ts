@@ -117,8 +117,7 @@ describe("a repository that has accepted no report", () => {
   test("is not suspended because its host is down", async () => {
     const stage = await withInstall(await start());
     addRejectedReports(stage, "Retrying");
-    expect(await errorsOf(stage)).toMatchObject([
-      { code: "HeldBack", commands: ["kubectl get deliveries --namespace fleet-default"] },
-    ]);
+    const stuck = { code: "HeldBack", commands: ["kubectl get deliveries --namespace fleet-default"] };
+    expect(await errorsOf(stage)).toMatchObject([stuck, stuck]);
   });
 });

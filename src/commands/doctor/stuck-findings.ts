@@ -56,7 +56,7 @@ export function stuckFindings(uses: readonly Use[], sources: Sources): readonly 
     const toMute = usesByRepo.get(foreignRepo)?.filter((it) => keyOf(it.rule.notification) === keyOf(identity.notification));
     if (toMute === undefined || toMute.length === 0) return finding;
     const mute = muteRemedy(toMute, sources);
-    const remedy = `Only if the repository is somebody else's, suspend its statuses and comments.${mute.message}`;
+    const remedy = `Only for somebody else's repository: suspend all its statuses and comments.${mute.message}`;
     return { ...finding, message: `${message} ${remedy}`, commands: mute.commands };
   });
 }
