@@ -192,6 +192,23 @@ test("10: a clean-up has deleted its ClusterRoleBinding", async () => {
   await reports();
 });
 
+test("11: a tenant has a Deployment with Signalman's label", async () => {
+  const labels = { "app.kubernetes.io/name": "signalman" };
+  const annotations = { "meta.helm.sh/release-name": "signalman$(false)" };
+  const template = { metadata: { labels }, spec: { containers: [{ name: "signalman", image: "none", args: ["run"] }] } };
+  await apply({
+    apiVersion: "apps/v1",
+    kind: "Deployment",
+    metadata: { namespace: "team-a", name: "signalman", labels, annotations },
+    spec: { replicas: 0, selector: { matchLabels: labels }, template },
+  });
+  const finding = { code: "InstallNotChosen", message: expect.stringContaining(`${namespace}, team-a`), commands: [] };
+  expect(await diagnosis()).toMatchObject({ exitCode: 3, findings: expect.arrayContaining([expect.objectContaining(finding)]) });
+  expect(await shell(`bin/signalman doctor --signalman-namespace ${namespace}`)).toContain("0 errors, 0 warnings.");
+  await shell("kubectl delete deployment signalman --namespace=team-a");
+  await isSound();
+});
+
 test("Operating begins with it", async () => {
   expect(await new Reader("docs/guide/operating.md", "Operating").runs("bin/signalman doctor")).toContain(
     "0 errors, 0 warnings.",

@@ -77,5 +77,5 @@ test("a Lease does not choose the namespace of a new install", async () => {
   stage.notification("/deployments", "destinations: [{ name: history, history: {} }]");
   addLease(stage, new Date(Date.now() - 600_000));
   expect((await commandsOf(stage))[0]).toContain("--install signalman deploy/chart --namespace signalman ");
-  expect((await commandsOf(stage, "--signalman-namespace", "ops"))[0]).toContain(" --namespace ops ");
+  expect((await commandsOf(stage, "--signalman-namespace", "ops"))[0]).toMatch(/ --namespace ops .* --reset-then-reuse-values /);
 });

@@ -10,8 +10,8 @@ export interface Chosen {
   /** null if there is none. forbidden if it is not known, and then a finding says why. */
   readonly install: OrForbidden<Install | null>;
   readonly findings: readonly Finding[];
-  /** The namespaces of the installs among which the user must choose. */
-  readonly candidates: readonly string[];
+  /** True if the user must name the install. */
+  readonly isAmbiguous: boolean;
 }
 
 const unchecked = "Signalman's settings, grants and permissions";
@@ -24,12 +24,13 @@ const unchecked = "Signalman's settings, grants and permissions";
 export async function chooseInstall(reader: UserReader, namespace: string): Promise<Chosen> {
   const installs = await readInstalls(reader, namespace);
   if (installs === forbidden)
-    return { install: forbidden, findings: [notChecked(unchecked, "list Deployments")], candidates: [] };
+    return { install: forbidden, findings: [notChecked(unchecked, "list Deployments")], isAmbiguous: false };
   const [install = null, ...others] = installs;
   const isTrusted = async (it: Install) =>
     it.namespace === (namespace || defaultNamespace) ||
     (await it.rights.allows({ verb: "update", resource: resources.deliveries, namespace: "" })) === true;
-  if (install === null || (others.length === 0 && (await isTrusted(install)))) return { install, findings: [], candidates: [] };
+  if (install === null || (others.length === 0 && (await isTrusted(install))))
+    return { install, findings: [], isAmbiguous: false };
   const candidates = installs.map((it) => it.namespace).sort();
   const message =
     `${unchecked}: a Deployment with its label is in ${listNames(candidates, 0, Infinity)}. ` +
@@ -37,6 +38,6 @@ export async function chooseInstall(reader: UserReader, namespace: string): Prom
   return {
     install: forbidden,
     findings: [{ severity: "notChecked", code: "InstallNotChosen", message, commands: [] }],
-    candidates,
+    isAmbiguous: true,
   };
 }

@@ -88,7 +88,7 @@ export async function examine(examining: Examining): Promise<Diagnosis> {
 async function readSignalman(reader: UserReader, namespace: string) {
   const [seen, hasOwnKinds] = await Promise.all([chooseInstall(reader, namespace), hasCrds(reader)]);
   // Without its CRDs Signalman cannot work, so a user who may not look for it has missed nothing.
-  const chosen = seen.install === forbidden && !hasOwnKinds ? { ...seen, install: null, findings: [] } : seen;
+  const chosen = seen.install === forbidden && !hasOwnKinds ? { install: null, findings: [], isAmbiguous: false } : seen;
   const install = chosen.install === forbidden ? null : chosen.install;
   const leases = hasOwnKinds || install !== null ? await readLeases(reader, install?.namespace ?? namespace) : [];
   const ofLease = leases === forbidden ? undefined : leases.find((it) => it.isHeld)?.checkinIntervalMs;

@@ -10,7 +10,7 @@ export function grantsFor(gitRepos: readonly GitRepoRecord[]): readonly Reposito
   const grants = gitRepos.flatMap(({ namespace, repo }) => {
     const parsed = parseRepository(repo);
     const repository = parsed === null ? "" : `${parsed.owner}/${parsed.name}`;
-    return /^[\w.~-]{1,100}(?:\/[\w.~-]{1,100})+$/.test(repository) ? { namespace, repository } : [];
+    return /^[\w./~-]+$/.test(repository) ? { namespace, repository } : [];
   });
   return [...new Map(grants.map((it) => [`${it.namespace}=${it.repository}`, it])).values()];
 }

@@ -66,7 +66,7 @@ function interceptResponses(): (change: (text: string) => string, restore?: (tex
 function expectHarmless(command: string): void {
   const variables = [...command.matchAll(/"\$\{(SECRET_\w+|IMAGE|TAG|PRODUCT):\?\}"/g)].map(([, name]) => [name, "value"]);
   const { calls, stderr } = paste(command, { env: Object.fromEntries(variables) });
-  const isRejected = stderr.includes("SIGNALMAN_INVALID_VALUE");
+  const isRejected = stderr.includes("INVALID_VALUE");
   expect(isRejected || (stderr === "" && calls.length > 0), `${command}\n${stderr}`).toBe(true);
   expect(calls.length, command).toBeLessThanOrEqual(command.includes("--patch-file") ? 2 : 1);
   for (const call of calls) {

@@ -127,12 +127,6 @@ describe("it prints no value that the chart or run rejects", () => {
     expect(findings[0]?.commands.join()).not.toContain("helm");
   });
 
-  test("a repository's name that is too long for a grant", async () => {
-    const stage = await start("signalman.dev");
-    stage.gitRepo("team-a/shop", `https://github.com/acme/${"a".repeat(101)}`);
-    expect((await jsonOf(stage)).helmValues).not.toHaveProperty("repositoryPolicy");
-  });
-
   test("the namespace of a RoleBinding that only has Signalman's name and label", async () => {
     const stage = await withInstall(await start());
     const metadata = { namespace: "billing", name: "signalman-secrets", labels: { "app.kubernetes.io/name": "signalman" } };

@@ -76,8 +76,8 @@ interface Sources {
 /** Whether Signalman runs, and why not. */
 export async function checkRunning(sources: Sources): Promise<Running> {
   const { chosen, leases, hasNotifications, remedies, now } = sources;
-  const { install, findings, candidates } = chosen;
-  if (findings.length > 0 && candidates.length > 0) return { state: "notChecked", namespace: null, findings: [] };
+  const { install } = chosen;
+  if (chosen.isAmbiguous) return { state: "notChecked", namespace: null, findings: [] };
   const namespace = install === forbidden ? null : (install?.namespace ?? null);
   if (leases === forbidden)
     return {
@@ -114,11 +114,14 @@ function reinstall(stopped: string, { remedies, installNamespace, helmValues }: 
     "signalman",
     "deploy/chart",
     { "--namespace": installNamespace || defaultNamespace, "--create-namespace": true, "--wait": true },
+    // The release may still exist, and must not lose its values.
+    { "--reset-then-reuse-values": true },
     { "--set": { prefix: "image.repository=", variable: "IMAGE" } },
     { "--set": "recommended=byApp" },
     ...values,
   );
-  const message = `${stopped}, and the cluster has no Deployment of it. Put the repository of your image into IMAGE, and install it.`;
+  const place = installNamespace === "" ? "the cluster" : `the namespace ${installNamespace}`;
+  const message = `${stopped}, and ${place} has no Deployment of it. Put the repository of your image into IMAGE, and install it.`;
   return { message, commands: [command] };
 }
 

@@ -49,6 +49,25 @@ test("a Secret without the label is a warning only if the install asks for the l
   expect((await afterDelivery(stage, "fleet-default", { isLabelled: false })).said).toBe("");
 });
 
+test("a GitRepo's credentials get no command that labels them", async () => {
+  const stage = await start();
+  await stage.install();
+  stage.put({ kind: "GitRepo", metadata: { namespace: "fleet-default", name: "shop" }, spec: { clientSecretName: "chat" } });
+  const { said } = await afterDelivery(stage, "fleet-default", { isLabelled: false });
+  expect(said).toContain("holds the credentials of a GitRepo");
+  expect(said).not.toContain("kubectl");
+});
+
+test("an install that a tenant could have made up gets no command", async () => {
+  const stage = await start();
+  await stage.install();
+  const metadata = { namespace: "billing", name: "signalman", labels: { "app.kubernetes.io/name": "signalman" } };
+  stage.put({ kind: "Deployment", metadata, spec: { template: { spec: { containers: [{ args: ["run"] }] } } } });
+  const { said } = await afterDelivery(stage, "fleet-local");
+  expect(said).toMatch(/not checked.* billing, signalman.*--signalman-namespace/);
+  expect(said).not.toContain("helm");
+});
+
 test("a user who may not see the install is told that it was not checked", async () => {
   const stage = await start();
   await stage.install();

@@ -26,8 +26,8 @@ export function findingUnusableSecrets(call: Call): (rule: Rule) => Promise<read
   return async (rule) => {
     if (secretNeedOf(rule) === null) return [];
     try {
-      const { install, findings, ...others } = await (sources ??= readSources(call));
-      if (others.candidates.length > 0) return findings;
+      const { install, findings, isAmbiguous, ...others } = await (sources ??= readSources(call));
+      if (isAmbiguous) return findings;
       if (install === forbidden)
         return unchecked("you may not list Deployments. Apply the Notification, and look at its condition Delivering");
       return install === null ? [] : await secretFindings([{ rule, shownBy: [authorOf(rule)] }], { ...others, install });

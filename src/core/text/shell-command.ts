@@ -18,7 +18,7 @@ export type Options = { readonly [name: `-${string}`]: string | Variable | true 
 export type Argument = string | Variable | Options;
 
 /** Replaces a value that could be read as an option, or that a terminal would not show as it is. No valid name is like that. */
-const invalidValue = '"${SIGNALMAN_INVALID_VALUE:?}"';
+const invalidValue = '"${INVALID_VALUE:?}"';
 
 /**
  * Builds a command to print. A string is always one argument and never an option, so it may be untrusted:

@@ -1,3 +1,4 @@
+import { shellCommand } from "../../text/shell-command.ts";
 import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
 import { withoutCredentials } from "../../fleet/without-credentials.ts";
 import { parseRepository } from "../../git/parse-repository.ts";
@@ -134,7 +135,8 @@ export function grantText({ namespace, host, repository, only }: RepositoryGrant
 /** The sentence that proposes a grant in a message. */
 export function proposeGrant({ repository, ...others }: RepositoryGrant): string {
   const grant = grantText({ ...others, repository: repository.replaceAll(/[^\w./~*-]/g, "?") });
-  return `Signalman's administrator can allow it with ${grant} in the chart's value repositoryPolicy, or with --repository-policy ${grant}.`;
+  const flag = shellCommand([{ "--repository-policy": grant }]);
+  return `Signalman's administrator can allow it with ${grant} in the chart's value repositoryPolicy, or with ${flag}.`;
 }
 
 function isComment({ config }: Rule): boolean {
