@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { until, useSimulatedCluster, write } from "../../../test/support/kubernetes/simulated-cluster.ts";
 import type { NotificationReport } from "../../core/state/core-effect.ts";
@@ -45,6 +45,24 @@ test("a warning is one event of its Notification, however often it is said at on
   await expect
     .poll(async () => (await metrics.scrape()).body)
     .toContain('signalman_kubernetes_events_total{outcome="written"} 1');
+});
+
+test("the statuses of many Notifications are written a few at a time", async () => {
+  const counts = { open: 0, most: 0, done: 0 };
+  const spy = vi.spyOn(NotificationStatusWriter.prototype, "write").mockImplementation(async () => {
+    counts.most = Math.max(counts.most, (counts.open += 1));
+    await new Promise(setImmediate);
+    [counts.open, counts.done] = [counts.open - 1, counts.done + 1];
+    return "written";
+  });
+  onTestFinished(() => spy.mockRestore());
+  const { reporter } = await newReporter();
+  const streams = { total: 0, pending: 0, failing: 0 };
+  const valid = { uid: "u", generation: 1, isRefused: false, problems: [], failing: null, streams, lastSentMs: 0, lastError: "" };
+  for (let index = 0; index < 100; index += 1)
+    reporter.report({ ...valid, notification: { ...notification, name: `n${index}` } });
+  await reporter.idle();
+  expect(counts).toEqual({ open: 0, most: 16, done: 100 });
 });
 
 describe("a status that cannot be written", () => {

@@ -4,6 +4,7 @@ import { formatProblem } from "../../core/notification/schema/problem.ts";
 import type { Clock } from "../../clock/clock.ts";
 import type { KubernetesEventInput, KubernetesEvents } from "../../kubernetes/kubernetes-events.ts";
 import type { NotificationStatusWriter } from "../../kubernetes/notification-status.ts";
+import { KeyedQueue } from "../../clock/keyed-queue.ts";
 import { pause } from "../../clock/pause.ts";
 import type { Log } from "../../telemetry/log.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
@@ -11,6 +12,8 @@ import type { Metrics } from "../../telemetry/metrics.ts";
 /** The backoff range for a failed status write. The API server is usually back soon; a missing permission needs a person. */
 const statusRetryMinMs = 1_000;
 const statusRetryMaxMs = 300_000;
+/** Each write in flight has a connection. With thousands of them, the request that renews the Lease would time out. */
+const writesInFlightMax = 16;
 
 export interface ReporterOptions {
   readonly clock: Clock;
@@ -36,6 +39,8 @@ export class Reporter {
   readonly #options: ReporterOptions;
   readonly #writing = new Map<string, Writing>();
   readonly #writes = new Set<Promise<void>>();
+  readonly #lanes = new KeyedQueue();
+  #lane = 0;
 
   constructor(options: ReporterOptions) {
     this.#options = options;
@@ -61,7 +66,13 @@ export class Reporter {
 
   /** Returns at once. */
   warn({ code, message, ...about }: NotificationWarning): void {
-    void this.#writeEvent({ ...about, type: "Warning", reason: code, action: "Deliver", note: message });
+    void this.#enqueue(() => this.#writeEvent({ ...about, type: "Warning", reason: code, action: "Deliver", note: message }));
+  }
+
+  /** Runs a write in its turn. Returns false without writing if the term has ended by then. */
+  #enqueue(write: () => Promise<boolean>): Promise<boolean> {
+    this.#lane = (this.#lane + 1) % writesInFlightMax;
+    return this.#lanes.run(String(this.#lane), async () => !this.#options.signal.aborted && (await write()));
   }
 
   async #write(key: string, first: NotificationReport): Promise<void> {
@@ -70,7 +81,7 @@ export class Reporter {
     this.#writing.set(key, writing);
     let failures = 0;
     for (let report: NotificationReport | null = first; report !== null && !signal.aborted;) {
-      const isWritten = await this.#try(report);
+      const isWritten = await this.#enqueue(this.#try.bind(this, report));
       failures = isWritten ? 0 : failures + 1;
       if (!isWritten && writing.next === null) await this.#waitForRetry(writing, { key, failures });
       report = writing.next ?? (isWritten ? null : report);
