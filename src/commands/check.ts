@@ -1,6 +1,6 @@
 import { checkSource, type Finding, validOf } from "./check/check-source.ts";
 import { checkTenancy } from "./check/check-tenancy.ts";
-import { checkDoubts, checkTogether } from "./check/check-together.ts";
+import { checkDoubts, checkLimits, checkTogether } from "./check/check-together.ts";
 import { formatFindings } from "./check/format-findings.ts";
 import { readSources, type Unreadable } from "./check/source.ts";
 import { command } from "./command.ts";
@@ -19,9 +19,12 @@ export const check = command("check", async ({ settings, operands, stdin, stdout
   const unreadable = sources.filter((it) => "reason" in it);
   const checked = sources.filter((it) => "text" in it).map(checkSource);
   const notifications = checked.flatMap((it) => it.notifications);
-  const tenancy = checkTenancy(notifications);
-  const findings = [...checked.flatMap((it) => it.findings), ...checkTogether(notifications), ...tenancy.findings];
-  const suggestions = [...checked.flatMap((it) => it.suggestions), ...tenancy.suggestions, ...checkDoubts(notifications)];
+  const excess = checkLimits(notifications);
+  // Above a limit, the Notifications are not compared with each other.
+  const compared = excess.length > 0 ? [] : notifications;
+  const tenancy = checkTenancy(compared);
+  const findings = [...checked.flatMap((it) => it.findings), ...excess, ...checkTogether(compared), ...tenancy.findings];
+  const suggestions = [...checked.flatMap((it) => it.suggestions), ...tenancy.suggestions, ...checkDoubts(compared)];
   const order = new Map(sources.map((it, index) => [it.file, index]));
   const placeOf = ({ file }: Finding) => order.get(file) ?? 0;
   findings.sort((one, other) => placeOf(one) - placeOf(other) || one.line - other.line || one.column - other.column);

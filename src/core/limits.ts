@@ -103,6 +103,16 @@ export const limits = {
   watchHealthyMs: 60_000,
 
   // -- core/notification
+  /** Notifications of one namespace, and ClusterNotifications. That allows an override for each GitRepo of a very large fleet. */
+  notificationsMax: 5_000,
+  /** Overrides of one default with the same selection, in one namespace. Only one applies, but each costs work for every GitRepo. */
+  equalOverridesMax: 50,
+  /**
+   * The first status of a spec, or under an edited default, is costly, and the Lease cannot be renewed during a step. So a report
+   * ends after this many of them, and the next one follows after a pause.
+   */
+  firstReportsMax: 500,
+  firstReportsPauseMs: 5_000,
   /** Destinations of one Notification, one per receiver. Each has a stream for each GitRepo. */
   destinationsMax: 20,
   /** The length of a `when` expression, in characters. */

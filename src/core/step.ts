@@ -30,10 +30,13 @@ import { takeWatched } from "./reports/gates.ts";
 import { decideTouched } from "./reconcile/decide-touched.ts";
 import {
   type NotificationChange,
+  applyChanges,
   changeNotification,
   completeNotifications,
-  noteDelivered,
   noteWorkspace,
+} from "./active-rules/change-notifications.ts";
+import {
+  noteDelivered,
   reportDueMs,
   reportNotifications,
   warnOfAbandoned,
@@ -45,7 +48,7 @@ import { orphanStreams } from "./active-rules/orphan-streams.ts";
 import { isHostKind } from "./destination/kinds.ts";
 import type { WorkloadAnswer, WorkloadRead } from "./workloads/workload-reads.ts";
 import { keepLastLabels } from "./state/rule-for-deleted-git-repo.ts";
-import { assumeAlerted, endFormerAlerts, noteAlerts } from "./active-rules/former-receivers.ts";
+import { endFormerAlerts, noteAlerts } from "./active-rules/former-receivers.ts";
 import { checkSecrets, takeSecretAnswers } from "./active-rules/preflight/preflight.ts";
 import type { SecretAnswers } from "./state/secret-checks.ts";
 
@@ -82,6 +85,7 @@ export function step(state: CoreState, inputs: readonly CoreInput[], now: number
   // The process is stopping, and the next one cannot know the send times of streams that are deleted by then.
   if (inputs.some((it) => it.kind === "flush")) reportSoon(state, now, 0);
   if (!state.isSynced) return effects;
+  if (state.notifications.edited.size > 0) applyChanges(state, now);
   takeDueWakes(state, now);
   effects.push(...askForArrivals(state, now));
   // Each verdict may begin or end a wait.
@@ -130,7 +134,6 @@ function take(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
       takeFleetChange(state, input.change, now);
       return [];
     case "notification":
-      if (state.isSynced) assumeAlerted(state, now);
       changeNotification(state, input.change, now);
       return [];
     case "synced":

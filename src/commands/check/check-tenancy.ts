@@ -16,14 +16,16 @@ export function checkTenancy(checked: readonly CheckedNotification[]): { finding
   const valid = checked.map(validOf).filter((it) => it !== null);
   const named = new Set(valid.flatMap(namespacesOf));
   const [findings, suggestions]: [Finding[], Finding[]] = [[], []];
-  const doubts = doubtsWithoutGrant(valid);
+  const doubts = Map.groupBy(doubtsWithoutGrant(valid), (it) => it.notification);
+  const upper = valid.filter(isClusterWide);
   for (const one of checked) {
     const notification = validOf(one);
     if (notification === null) continue;
-    suggestions.push(...doubts.filter((it) => it.notification === notification.identity).map((it) => one.place(it.problem)));
-    const certain = problemsOf(notification, { valid, isWorkspace: (it) => named.has(it) });
+    suggestions.push(...(doubts.get(notification.identity) ?? []).map((it) => one.place(it.problem)));
+    const others = isClusterWide(notification) ? [] : [...new Set([...upper, ...levelsAbove(notification, valid)])];
+    const certain = problemsOf(notification, { others, isWorkspace: (it) => named.has(it) });
     findings.push(...[...certain.values()].map(one.place));
-    for (const [key, problem] of problemsOf(notification, { valid, isWorkspace: () => true })) {
+    for (const [key, problem] of problemsOf(notification, { others, isWorkspace: () => true })) {
       if (!certain.has(key))
         suggestions.push(one.place({ ...problem, message: `If that namespace is in use: ${problem.message}` }));
     }
@@ -34,12 +36,11 @@ export function checkTenancy(checked: readonly CheckedNotification[]): { finding
 /** Resolves the Notification for GitRepos that it could select. Returns one problem for each place, by its path. */
 function problemsOf(
   written: Notification,
-  { valid, isWorkspace }: { valid: readonly Notification[]; isWorkspace: (namespace: string) => boolean },
+  { others, isWorkspace }: { others: readonly Notification[]; isWorkspace: (namespace: string) => boolean },
 ): ReadonlyMap<string, Problem> {
   const notification = withNamespace(written, unknownNamespace);
   const { identity } = notification;
-  const others = isClusterWide(written) ? [] : new Set([...valid.filter(isClusterWide), ...levelsAbove(written, valid)]);
-  const levels = [...[...others].map((it) => withNamespace(it, unknownNamespace)), notification];
+  const levels = [...others.map((it) => withNamespace(it, unknownNamespace)), notification];
   const resolution = resolveRules(levels, { isWorkspace });
   const problemsFor = (gitRepo: SelectedGitRepo) => {
     const selecting = resolution.levels.in(gitRepo.namespace).filter((it) => matcherWithoutLabels(it)(gitRepo));

@@ -6,10 +6,21 @@ import { type CheckedNotification, type Finding, validOf } from "./check-source.
 import { tryTemplates } from "./try-templates.ts";
 import { anyGitRepo, unknownNamespace, withNamespace, standingAlone } from "./placed-anywhere.ts";
 import { stagesInFiles, unknownStagesOf } from "../../core/notification/resolving/unknown-stages.ts";
-import { familyNameOf, isClusterWide, levelsAbove } from "../../core/notification/resolving/chains.ts";
+import { familyNameOf, isClusterWide, levelsAbove, withoutTwins } from "../../core/notification/resolving/chains.ts";
+import { findExcess } from "../../core/notification/resolving/excess.ts";
 import { lostAuthOf } from "../../core/notification/resolving/lost-auth.ts";
 import { unknownDefault } from "../../core/notification/resolving/override-problems.ts";
 import { overrideConflicts } from "./override-conflicts.ts";
+
+/** One error for each limit that the files exceed, at the first Notification that does not fit. */
+export function checkLimits(checked: readonly CheckedNotification[]): readonly Finding[] {
+  const excess = findExcess(withoutTwins(sorted(checked).valid));
+  const found = checked.flatMap((one) => {
+    const problem = one.parsed.kind === "valid" ? excess.get(one.parsed.notification) : undefined;
+    return problem === undefined ? [] : { one, problem };
+  });
+  return [...new Map(found.toReversed().map((it) => [it.problem.message, it])).values()].map((it) => it.one.place(it.problem));
+}
 
 /**
  * Finds the problems that depend on all files:
@@ -43,16 +54,17 @@ export function checkTogether(checked: readonly CheckedNotification[]): readonly
 /** Finds likely mistakes, such as a name that a `when` waits for in vain. They are no errors. */
 export function checkDoubts(checked: readonly CheckedNotification[]): readonly Finding[] {
   const { valid, invalid } = sorted(checked);
-  const conflicts = overrideConflicts(valid);
+  const around = { valid, invalid, isComplete: false };
+  const conflicts = Map.groupBy(overrideConflicts(valid), (it) => it.notification);
   const stages = stagesInFiles(valid);
   return checked.flatMap((one) => {
     const notification = validOf(one);
     if (notification === null) return [];
-    const doubts = doubtsOf(notification, { valid, invalid, isComplete: false });
+    const doubts = doubtsOf(notification, around);
     const ofOverride = [
       ...unknownDefault(notification, { valid, invalid }).map(asUnchecked),
       ...lostAuthOf(notification, valid),
-      ...conflicts.filter((it) => it.notification === notification.identity).map((it) => it.problem),
+      ...(conflicts.get(notification.identity) ?? []).map((it) => it.problem),
     ];
     return [...doubts, ...ofOverride, ...unknownStagesOf(notification, stages)].map(one.place);
   });

@@ -7,7 +7,7 @@ import { anyGitRepo, sampleNamesOf } from "./placed-anywhere.ts";
 export function overrideConflicts(valid: readonly Notification[]): readonly NotificationProblem[] {
   const distinct = withoutTwins(valid);
   const resolution = resolveRules(distinct);
-  const found = distinct
+  const settled = distinct
     .filter((it) => !isClusterWide(it))
     .flatMap((own) => {
       const gitRepo = {
@@ -15,8 +15,12 @@ export function overrideConflicts(valid: readonly Notification[]): readonly Noti
         namespace: own.identity.namespace,
         labels: own.spec.gitRepos?.selector?.matchLabels ?? {},
       };
-      return [anyGitRepo.name, ...sampleNamesOf(own)].flatMap((name) => resolution.rulesOf({ ...gitRepo, name }).problems);
-    })
+      return [anyGitRepo.name, ...sampleNamesOf(own)].map((name) => resolution.rulesOf({ ...gitRepo, name }));
+    });
+  // Many overrides may name the same GitRepo. Its problems are read once, in the last place at which it is named.
+  const found = [...new Set(settled.toReversed())]
+    .toReversed()
+    .flatMap((it) => it.problems)
     .filter((it) => it.problem.code === "OverrideConflict");
   return [...new Map(found.map((it) => [it.notification, it])).values()];
 }

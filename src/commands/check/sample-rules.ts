@@ -13,8 +13,8 @@ import { isRuleOf } from "../../core/state/rule-for-deleted-git-repo.ts";
 export function sampleRules(resolution: Resolution, gitRepo: SelectedGitRepo): Settled {
   const all = resolution.levels.in(gitRepo.namespace);
   const narrow = new Set(familiesOf(all).flatMap((it) => it.narrow.filter(hasOwnName)));
-  const shared = withoutTwins(all).filter((it) => !narrow.has(it));
-  const apart = all.filter((it) => !shared.includes(it));
+  const shared = new Set(withoutTwins(all).filter((it) => !narrow.has(it)));
+  const apart = all.filter((it) => !shared.has(it));
   const ofOverrides = apart.map((override): Settled => {
     const above = levelsAbove(override, all);
     const before = resolution.rulesUnder(above, gitRepo).rules;
@@ -24,7 +24,7 @@ export function sampleRules(resolution: Resolution, gitRepo: SelectedGitRepo): S
       problems: problems.filter((it) => it.notification === override.identity),
     };
   });
-  const parts = [resolution.rulesUnder(shared, gitRepo), ...ofOverrides];
+  const parts = [resolution.rulesUnder([...shared], gitRepo), ...ofOverrides];
   return { rules: parts.flatMap((it) => it.rules), problems: parts.flatMap((it) => it.problems) };
 }
 

@@ -5,6 +5,7 @@ import { sampleGitRepo } from "../../../test/support/samples/rollout.ts";
 import { newCoreState } from "../state/core-state.ts";
 import { anyRepository } from "../notification/resolving/repository-policy.ts";
 import { rulesOf } from "./notifications.ts";
+import { stepUnsynced } from "../../../test/support/samples/step-unsynced.ts";
 import { step } from "../step.ts";
 
 const repo = "https://github.com/acme/app";
@@ -16,9 +17,9 @@ function resolved(commitStatus: string, gitRepos: GitRepos) {
   const spec = `destinations: [{ name: status, github: { commitStatus: ${commitStatus} } }]`;
   const { kind, ...metadata } = notification(spec).identity;
   const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec: parse(spec) as unknown };
-  step(state, [{ kind: "notification", change: { kind: "put", object } }], 0);
+  stepUnsynced(state, [{ kind: "notification", change: { kind: "put", object } }], 0);
   const records = gitRepos.map((it) => sampleGitRepo({ repo, uid: it?.name ?? "", ...it }));
-  for (const record of records) step(state, [{ kind: "fleet", change: { kind: "put", record } }], 0);
+  for (const record of records) stepUnsynced(state, [{ kind: "fleet", change: { kind: "put", record } }], 0);
   return { state, records };
 }
 

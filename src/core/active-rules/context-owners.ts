@@ -34,7 +34,7 @@ interface Claim extends ContextOwner {
  * Finds the owner of each context that several GitRepos of a repository claim: their streams would overwrite each other. Returns
  * only contested contexts, usually none.
  */
-function findContextOwners(state: CoreState, repository: string): ContextOwners {
+export function findContextOwners(state: CoreState, repository: string): ContextOwners {
   const [own, elsewhere] = [state.gitRepos.of(repository), state.gitReposElsewhere.of(repository)];
   const winners = new Map<string, ContextOwner>();
   if (own.length + elsewhere.length < 2) return winners;

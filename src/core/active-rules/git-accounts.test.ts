@@ -7,7 +7,8 @@ import { limits } from "../limits.ts";
 import { repositoryPolicy } from "../notification/resolving/repository-policy.ts";
 import { type CoreState, newCoreState } from "../state/core-state.ts";
 import { knownGitOf } from "../state/known-git-of.ts";
-import { type CoreInput, step } from "../step.ts";
+import type { CoreInput } from "../step.ts";
+import { stepUnsynced } from "../../../test/support/samples/step-unsynced.ts";
 
 const repository = { host: "ssh.example.com", owner: "acme", name: "shop" };
 const policy = repositoryPolicy([{ namespace: "team-*", repository: "acme/shop" }]);
@@ -40,7 +41,7 @@ function stateWith(destinations: Readonly<Record<string, object | null>>, ...mor
     ...put(object, namespace, { namespace }),
     ...(destination === null ? [] : [notified(namespace, destination)]),
   ]);
-  step(state, [...inputs, ...more], 0);
+  stepUnsynced(state, [...inputs, ...more], 0);
   return state;
 }
 
@@ -103,7 +104,7 @@ test.each([
   [{ kind: "noRepository", reason: "404" } as const, "unknownEver"],
 ])("a tenant's answer %j holds for that tenant alone", (answer, relation) => {
   const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
-  step(state, answered(state, "team-a", answer), 0);
+  stepUnsynced(state, answered(state, "team-a", answer), 0);
   expect([relationIn(state, "team-a"), relationIn(state, "team-b")]).toEqual([relation, "unknownYet"]);
 });
 
@@ -116,7 +117,7 @@ test("in a tenant's namespace, what the platform's account writes rests on the s
       pullRequestComment: {},
     },
   };
-  step(state, [notified("", comment, "all"), ...answered(state, "team-a", behind)], 0);
+  stepUnsynced(state, [notified("", comment, "all"), ...answered(state, "team-a", behind)], 0);
   const { rules } = state.notifications.resolution.rulesOf(state.inventory.view("team-a")!.gitRepo);
   const read = rules.map((rule) => [
     rule.notification.name,
@@ -136,20 +137,20 @@ test("a tenant's unanswered questions take no room from another namespace", () =
 test("a tenant's edit repeats its own failed questions, and those of nobody else", () => {
   const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
   const limited = { kind: "unavailable", retryAtMs: 60_000, reason: "429" } as const;
-  step(state, [...answered(state, "team-a", limited), ...answered(state, "team-b", limited)], 0);
-  step(state, [notified("team-a", gitea("other.example.com"))], 0);
+  stepUnsynced(state, [...answered(state, "team-a", limited), ...answered(state, "team-b", limited)], 0);
+  stepUnsynced(state, [notified("team-a", gitea("other.example.com"))], 0);
   expect(asked(state)).toEqual(["other.example.com"]);
 });
 
 test("an answer that comes after the tenant's last account is gone reaches nobody", () => {
   const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
-  step(state, [removed, ...answered(state, "team-a", behind)], 0);
+  stepUnsynced(state, [removed, ...answered(state, "team-a", behind)], 0);
   expect([state.knownGit.tenants, relationIn(state, "team-b")]).toEqual([[], "unknownYet"]);
 });
 
 test("a push helps every namespace", () => {
   const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
-  step(state, [{ kind: "pushed", repository, commits: [{ sha: "b", parents: ["a"] }] }], 0);
+  stepUnsynced(state, [{ kind: "pushed", repository, commits: [{ sha: "b", parents: ["a"] }] }], 0);
   expect([relationIn(state, "team-a"), relationIn(state, "team-b")]).toEqual(["ahead", "ahead"]);
 });
 
@@ -161,18 +162,18 @@ test("a host that no account reaches is not asked, until the namespace or the pl
     history.branchHead(range, { now: 0, notBeforeMs: 0 });
     return [history.relation(range, 0), history.landings(range, 0), state.knownGit.takeDue(0).length];
   };
-  step(state, [notified("team-a", webhook), notified("team-b", gitea("git.example.com"))], 0);
+  stepUnsynced(state, [notified("team-a", webhook), notified("team-b", gitea("git.example.com"))], 0);
   expect(known("team-a")).toEqual(["unknownEver", "unknownEver", 0]);
   expect(known("team-a", "github.com")).toEqual(["unknownYet", "unknownYet", 3]);
   expect(known("team-b")).toEqual(["unknownYet", "unknownYet", 3]);
-  step(state, [forAll], 0);
+  stepUnsynced(state, [forAll], 0);
   expect(known("team-a")).toEqual(["unknownYet", "unknownYet", 3]);
 });
 
 test("a namespace without a grant asks nothing, and reads neither the answers of others nor a push", () => {
   const state = stateWith({ outsider: gitea("outsider.example.com"), stranger: webhook, "team-b": webhook });
-  step(state, answered(state, "team-b", behind), 0);
-  step(state, [{ kind: "pushed", repository, commits: [{ sha: "c", parents: ["a"] }] }], 0);
+  stepUnsynced(state, answered(state, "team-b", behind), 0);
+  stepUnsynced(state, [{ kind: "pushed", repository, commits: [{ sha: "c", parents: ["a"] }] }], 0);
   const read = (namespace: string) => {
     const history = knownGitOf(state, { namespace, repo });
     const range = { ...pair, head: "c", branch: "main" };

@@ -37,22 +37,26 @@ export function accountsFor(
 }
 
 /**
- * Updates which tenants have a separate `KnownGit` and which hosts can be asked, after a Notification has changed. `changed` is
- * that Notification, or null if it is deleted or invalid.
+ * Updates which tenants have a separate `KnownGit` and which hosts can be asked, after Notifications have changed. `changed` has
+ * those of them that are in effect.
  */
 export function followAccounts(
   state: CoreState,
-  { valid, changed }: { valid: readonly Notification[]; changed: Notification | null },
+  { valid, changed }: { valid: readonly Notification[]; changed: readonly Notification[] },
   now: number,
 ): void {
   const { knownGit } = state;
   const named = valid.flatMap(namespacesOfSecrets).filter((it) => !isPlatformNamespace(it));
   knownGit.keepApart(new Set([...named, ...closingTenants(state, new Set(named))]));
-  const hasPlatformAccount = valid.some((it) => isOfPlatform(it) && namespacesOfSecrets(it).length > 0);
+  const hasPlatformAccount = valid.some((it) => isOfPlatform(it) && namesAccount(it));
   knownGit.of("").askOnly(hasPlatformAccount ? () => true : state.canAskGitOf);
-  if (changed === null || namespacesOfSecrets(changed).length === 0) return;
   // The account may be able to read a repository that no other account could.
-  (isOfPlatform(changed) ? knownGit : knownGit.of(changed.identity.namespace)).retryFailed(now);
+  const readers = changed.filter(namesAccount).map((it) => (isOfPlatform(it) ? knownGit : knownGit.of(it.identity.namespace)));
+  for (const it of new Set(readers)) it.retryFailed(now);
+}
+
+export function namesAccount(notification: Notification): boolean {
+  return namespacesOfSecrets(notification).length > 0;
 }
 
 /** The tenants that no longer name an account, but may need their `KnownGit` to close the marks of a former account. */

@@ -4,13 +4,13 @@ import { type StreamState, isPending } from "../delivery/stream/stream.ts";
 import { isOfGroup } from "../group/repository-group.ts";
 import { limits } from "../limits.ts";
 import { listNames } from "../message/sentences/names.ts";
-import { type NotificationIdentity, type Problem, authorOf } from "../notification/rule.ts";
+import { type Problem, authorOf } from "../notification/rule.ts";
 import type { NotificationReport } from "../state/core-effect.ts";
 import type { CoreState, ForeseenFailure } from "../state/core-state.ts";
 import { type KnownNotification, keyOf } from "../state/notification-set.ts";
 import { cut } from "../text/cut.ts";
-import { shownBy } from "./problem-owners.ts";
-import { stageWarningsOf } from "./stage-warnings.ts";
+import { byNotification, shownBy } from "./problem-owners.ts";
+import { findingStageWarnings } from "./stage-warnings.ts";
 import { owesReport } from "./stuck-reports.ts";
 
 interface Reported {
@@ -23,15 +23,28 @@ interface Reported {
   readonly unmatched: readonly Problem[];
 }
 
-/** Builds a Notification's status. Of the `counted` streams, only the `shown` ones may give their errors (`shownBy`). */
-export function reportOf(state: CoreState, { known, shown, counted, foreseen, unmatched }: Reported): NotificationReport {
-  const isOurs = (it: { notification: NotificationIdentity }) => keyOf(it.notification) === keyOf(known.identity);
-  const { problems, warnings } = problemsOf(state, { known, unmatched });
+/** Returns a function that builds a Notification's status. It is for one report on all Notifications. */
+export function makingReports(state: CoreState): (reported: Reported) => NotificationReport {
+  const findProblems = findingProblems(state);
+  const newsOf = byNotification([...state.delivery.undecided.values()], shownBy);
+  const referencesOf = byNotification(state.references.problems(), (it) => [authorOf(it.rule)]);
+  return (reported) => {
+    const { identity } = reported.known;
+    const references = [...new Set(referencesOf(identity).map((it) => it.problem))].sort();
+    return reportOf(state, reported, { ...findProblems(reported), news: newsOf(identity), references });
+  };
+}
+
+type Problems = Record<"problems" | "warnings", readonly Problem[]>;
+
+/** Of the `counted` streams, only the `shown` ones may give their errors (`shownBy`). */
+function reportOf(
+  state: CoreState,
+  { known, shown, counted, foreseen }: Reported,
+  { problems, warnings, news, references }: Problems & Pick<Failing, "news"> & { readonly references: readonly string[] },
+): NotificationReport {
   const isFailing = (it: StreamState) => reportedFailureOf(state.delivery, it) !== "";
   const failing = shown.filter(isFailing);
-  const news = [...state.delivery.undecided.values()].filter((it) =>
-    shownBy(it).some((notification) => isOurs({ notification })),
-  );
   const [first] = failing;
   const { lastValid } = known;
   const hasFallback = lastValid !== null && known.problems.length > 0;
@@ -44,9 +57,7 @@ export function reportOf(state: CoreState, { known, shown, counted, foreseen, un
     isRefused: lastValid === null,
     ...(lastValid !== null && { lastValid }),
     ...(hasFallback && { fallback: { problems: problems.slice(known.problems.length).slice(0, limits.problemsMax) } }),
-    failing:
-      failingOf(state, { failing, news, foreseen }) ??
-      badReferences(state.references.problemsOf((it) => isOurs({ notification: authorOf(it) }))),
+    failing: failingOf(state, { failing, news, foreseen }) ?? badReferences(references),
     streams: { total: counted.length, pending: counted.filter(owesReport).length, failing: counted.filter(isFailing).length },
     lastSentMs: Math.max(known.lastSentMs, ...counted.map((it) => it.lastSentMs)),
     lastError: first === undefined ? "" : reportedFailureOf(state.delivery, first),
@@ -62,23 +73,26 @@ export function isReported(note: Note): boolean {
   return note.kind === "superseded" || note.kind === "undecided";
 }
 
-/** What is wrong with a Notification itself. A warning blocks nothing. */
-export function problemsOf(
-  state: CoreState,
-  { known, unmatched }: Pick<Reported, "known" | "unmatched">,
-): Record<"problems" | "warnings", readonly Problem[]> {
-  const isOurs = (it: { notification: NotificationIdentity }) => keyOf(it.notification) === keyOf(known.identity);
-  const others = [...state.notifications.resolution.problems, ...[...state.notifications.conflicts.values()].flat()];
-  // Several GitRepos or targets may have the very same problem.
-  const found = [...new Map(others.filter(isOurs).map((it) => [JSON.stringify(it.problem), it])).values()];
-  const warnings = [
-    ...found.filter((it) => it.isWarning).map((it) => it.problem),
-    ...state.notifications.resolution.warnings.filter(isOurs).map((it) => it.problem),
-    ...(known.notification === null ? [] : stageWarningsOf(state, known.notification)),
-    ...unmatched,
-  ];
-  return { problems: [...known.problems, ...found.filter((it) => !it.isWarning).map((it) => it.problem)], warnings };
+/** Returns a function that finds what is wrong with a Notification itself. A warning blocks nothing. It is for one report. */
+export function findingProblems(state: CoreState): (reported: Pick<Reported, "known" | "unmatched">) => Problems {
+  const { resolution, conflicts } = state.notifications;
+  const othersOf = byNotification([...resolution.problems, ...[...conflicts.values()].flat()], (it) => [it.notification]);
+  const stageWarningsOf = findingStageWarnings(state);
+  return ({ known, unmatched }) => {
+    // Several GitRepos or targets may have the very same problem.
+    const found = [...new Map(othersOf(known.identity).map((it) => [JSON.stringify(it.problem), it])).values()];
+    const warnings = [
+      ...found.filter((it) => it.isWarning).map((it) => it.problem),
+      ...(known.notification === null
+        ? []
+        : [...resolution.warningsOf(known.notification), ...stageWarningsOf(known.notification)]),
+      ...unmatched,
+    ];
+    return { problems: [...known.problems, ...found.filter((it) => !it.isWarning).map((it) => it.problem)], warnings };
+  };
 }
+
+export const problemsOf = (state: CoreState, reported: Pick<Reported, "known" | "unmatched">) => findingProblems(state)(reported);
 
 /** The number of invalid Notifications, by what is in effect instead. The keys are labels of a metric, so they must not change. */
 export function countInvalid({ notifications, isSynced }: CoreState): ReadonlyMap<string, number> {

@@ -10,7 +10,8 @@ import { becomeParked } from "../delivery/stream/front.ts";
 import { sampleMessage } from "../message/sample-message.ts";
 import { anyRepository } from "../notification/resolving/repository-policy.ts";
 import { reportNotifications, warnOfAbandoned } from "./notifications.ts";
-import { type CoreInput, step } from "../step.ts";
+import type { CoreInput } from "../step.ts";
+import { stepUnsynced } from "../../../test/support/samples/step-unsynced.ts";
 
 const rule = sampleRule("webhook", { order: "every" });
 const { notification, destination } = rule;
@@ -20,7 +21,7 @@ function warnings({ isThere }: { isThere: boolean }) {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const { kind, ...metadata } = notification;
   const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata: { ...metadata, uid: "n" }, spec: {} };
-  if (isThere) step(state, [{ kind: "notification", change: { kind: "put", object } }], 1_000);
+  if (isThere) stepUnsynced(state, [{ kind: "notification", change: { kind: "put", object } }], 1_000);
   const place = { gitRepoNamespace: "fleet-default", gitRepoName: "shop", target: "", subject: "" };
   const { key: stream } = openStream(state.delivery, { notification, destination, ...place });
   const message = sampleMessage("GitRepoFailed");
@@ -65,7 +66,7 @@ test("the report warns of an unknown target until another Notification adds it",
   const reportAfter = (kind: string, spec: object, now: number) => {
     const metadata = { name: "pager", uid: kind, ...(kind === "Notification" && { namespace: "fleet-default" }) };
     const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec };
-    step(state, [{ kind: "notification", change: { kind: "put", object } }], now);
+    stepUnsynced(state, [{ kind: "notification", change: { kind: "put", object } }], now);
     state.isReportDue = true;
     const reports = reportNotifications(state, now + 30_000).flatMap((it) => (it.kind === "report" ? it.report : []));
     return reports.find((it) => it.notification.kind === "Notification");
@@ -140,7 +141,7 @@ test.each([
   becomeParked(stream, { parkedFor: "", parkedCommit: "", notBeforeMs: 3_600_000 }, "");
   const { kind, ...metadata } = notification;
   const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec: { destinations: [{ name: destination }] } };
-  step(state, [{ kind: "notification", change: { kind: "put", object } }], 1_000);
+  stepUnsynced(state, [{ kind: "notification", change: { kind: "put", object } }], 1_000);
   expect(stream.front.phase).toBe(phase);
 });
 

@@ -2,6 +2,7 @@ import type { StreamState } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { nameOf } from "../notification/resolving/context-conflicts.ts";
 import { familiesOf, winningChain } from "../notification/resolving/chains.ts";
+import { indexBy } from "../notification/resolving/lookup.ts";
 import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
 import { isPlatformNamespace } from "../notification/resolving/repository-policy.ts";
 import { type NotificationIdentity, type Rule, authorOf } from "../notification/rule.ts";
@@ -91,17 +92,11 @@ function ruleInForce(
   return (view && notifications.resolution.rulesOf(view.gitRepo).rules.find((it) => isRuleOf(it, identity))) ?? rule;
 }
 
-/** Groups streams by the keys of their Notifications. */
-export function byNotification(
-  streams: readonly StreamState[],
-  notificationsOf: (stream: StreamState) => readonly NotificationIdentity[],
-): ReadonlyMap<string, readonly StreamState[]> {
-  const groups = new Map<string, StreamState[]>();
-  for (const stream of streams)
-    for (const key of new Set(notificationsOf(stream).map(keyOf))) {
-      const group = groups.get(key) ?? [];
-      group.push(stream);
-      groups.set(key, group);
-    }
-  return groups;
+/** Groups items by the keys of their Notifications. */
+export function byNotification<Item>(
+  items: readonly Item[],
+  notificationsOf: (item: Item) => readonly NotificationIdentity[],
+): (notification: NotificationIdentity) => readonly Item[] {
+  const find = indexBy((it: Item) => notificationsOf(it).map(keyOf));
+  return (notification) => find(items, [keyOf(notification)]);
 }

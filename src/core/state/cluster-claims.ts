@@ -1,12 +1,15 @@
 import { clusterKeyOf, keyOf } from "../fleet/record-key.ts";
 import type { Inventory } from "../fleet/inventory.ts";
 import type { DeploymentPlace, ClusterRecord } from "../fleet/record.ts";
+import { forgetOldest } from "../git/forget-oldest.ts";
 import { matchesCluster } from "../notification/resolving/matches-cluster.ts";
 import type { TargetSet } from "../notification/rule.ts";
 import { type Claim, wholeClaim } from "../verdict/scope.ts";
 
 /** Clusters whose target is cached, per set of targets, at about 150 bytes each. A full cache is cleared. */
 const claimsMax = 20_000;
+/** An edit of targets leaves their former set behind. */
+const setsMax = 10_000;
 
 interface Known extends Claim {
   /** The inputs of the claim: while both stay the same, so does the target. */
@@ -71,6 +74,7 @@ export class ClusterClaims {
   #claimsOf({ key }: TargetSet): Map<string, Known> {
     const claims = this.#claims.get(key) ?? new Map<string, Known>();
     this.#claims.set(key, claims);
+    if (this.#claims.size > setsMax) forgetOldest(this.#claims, setsMax);
     return claims;
   }
 }

@@ -1,6 +1,6 @@
 import type { NotificationProblem } from "../notification/schema/notification.ts";
 import type { ContextOwners } from "../notification/resolving/context-owner.ts";
-import { type Resolution, resolveRules } from "../notification/resolving/resolve.ts";
+import { type KnownRules, type Resolution, resolveRules } from "../notification/resolving/resolve.ts";
 import type { NotificationIdentity } from "../notification/rule.ts";
 import type { Candidates, InEffect } from "../notification/resolving/spec-in-effect.ts";
 import type { NotificationWarning } from "./core-effect.ts";
@@ -16,12 +16,15 @@ export interface KnownNotification extends Candidates, InEffect {
 export interface NotificationSet {
   /** By `keyOf`. */
   readonly known: Map<string, KnownNotification>;
+  /** The Notifications that have changed since `resolution` was made, by `keyOf`. */
+  readonly edited: Map<string, NotificationIdentity>;
   resolution: Resolution;
+  readonly knownRules: KnownRules;
   /** The namespaces in which this process has ever seen a Cluster or a GitRepo. Their status contexts stay reserved. */
   readonly workspaces: Set<string>;
   /** The last labels of the GitRepos that this process saw deleted, by `namespace/name`. They select the last messages' rules. */
   readonly lastLabels: Map<string, Readonly<Record<string, string>>>;
-  /** A cache by repository key. An entry is dropped when one of its GitRepos, or any Notification, changes. */
+  /** A cache by repository key. An entry is dropped when one of its GitRepos, or a Notification that selects one, changes. */
   readonly contextOwners: Map<string, ContextOwners>;
   /** The conflicts that GitRepos' rules have with each other, by GitRepo uid. */
   readonly conflicts: Map<string, readonly NotificationProblem[]>;
@@ -35,7 +38,9 @@ export interface NotificationSet {
 export function newNotificationSet(): NotificationSet {
   return {
     known: new Map(),
+    edited: new Map(),
     resolution: resolveRules([]),
+    knownRules: new Map(),
     workspaces: new Set(),
     lastLabels: new Map(),
     contextOwners: new Map(),

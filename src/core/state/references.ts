@@ -27,9 +27,7 @@ export class References {
     );
   }
 
-  /** The problems of the selected rules' references. Each is listed once, even if several targets or destinations have it. */
-  problemsOf(isOurs: (rule: Rule) => boolean): readonly string[] {
-    const ours = [...this.#byUid.values()].flat().filter((it) => isOurs(it.rule));
-    return [...new Set(ours.flatMap((it) => it.problem ?? []))].sort();
+  problems(): readonly { readonly rule: Rule; readonly problem: string }[] {
+    return [...this.#byUid.values()].flat().flatMap(({ rule, problem }) => (problem === undefined ? [] : { rule, problem }));
   }
 }

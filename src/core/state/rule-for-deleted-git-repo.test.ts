@@ -4,7 +4,8 @@ import { newCoreState } from "./core-state.ts";
 import { openStream } from "../delivery/stream/state.ts";
 import { anyRepository } from "../notification/resolving/repository-policy.ts";
 import { ruleForDeletedGitRepo } from "./rule-for-deleted-git-repo.ts";
-import { type CoreInput, step } from "../step.ts";
+import type { CoreInput } from "../step.ts";
+import { stepUnsynced } from "../../../test/support/samples/step-unsynced.ts";
 import { changeStream } from "../delivery/stream/change.ts";
 import { identityOf } from "../delivery/stream/stream.ts";
 import { project } from "../fleet/project.ts";
@@ -17,7 +18,7 @@ const noticed = (url: string, { generation, suspend = false }: { generation: num
 
 test("a deleted GitRepo's final message uses the current Notification, and waits while that is suspended or gone", () => {
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
-  const change = (input: CoreInput) => void step(state, [input], 1_000);
+  const change = (input: CoreInput) => stepUnsynced(state, [input], 1_000);
   change(noticed("https://hooks.example.com/former", { generation: 1 }));
   const [rule] = state.notifications.resolution.clusterRulesOf(workspace);
   if (rule === undefined) throw new Error("no rule");
@@ -41,7 +42,7 @@ test("the final message is sent after a restart even if the Notification selects
   const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
   const object = notification([{ name: "hook", webhook: { url: "https://hooks.example.com/now" } }]);
   const spec = { ...object.spec, gitRepos: { selector: { matchLabels: { team: "shop" } } } };
-  step(state, [{ kind: "notification", change: { kind: "put", object: { ...object, spec } } }], 1_000);
+  stepUnsynced(state, [{ kind: "notification", change: { kind: "put", object: { ...object, spec } } }], 1_000);
   const [rule] = state.notifications.resolution.clusterRulesOf(workspace);
   if (rule === undefined) throw new Error("no rule");
   const identity = { notification: rule.notification, destination: "hook", gitRepoNamespace: workspace, gitRepoName: "shop" };
@@ -67,7 +68,7 @@ test("the final message goes to an override that had selected the GitRepo by a l
     { kind: "fleet", change: { kind: "put", record } },
     { kind: "fleet", change: { kind: "remove", recordKind: "GitRepo", uid: "u" } },
   ];
-  step(state, inputs, 1_000);
+  stepUnsynced(state, inputs, 1_000);
   const [rule] = state.notifications.resolution.clusterRulesOf(workspace);
   const stream = openStream(state.delivery, identityOf(rule!, { namespace: workspace, name: "shop" }, ""));
   expect(ruleForDeletedGitRepo(state, stream)?.config).toMatchObject({ url: "https://hooks.example.com/shop" });

@@ -66,7 +66,10 @@ export class Stagings {
   follow(uid: string, { before, change }: { before: FleetRecord | undefined; change: RecordChange }): void {
     const after = change.kind === "put" ? change.record : undefined;
     const isProvisional = [...(this.#kept.get(uid)?.bySet.values() ?? [])].some((it) => it.fleetTargets.isProvisional);
-    if (!isProvisional && isPlacedAlike(before, after)) return;
+    if (isProvisional || !isPlacedAlike(before, after)) this.forgetGitRepo(uid);
+  }
+
+  forgetGitRepo(uid: string): void {
     this.#kept.delete(uid);
     this.appClusters.clear();
   }

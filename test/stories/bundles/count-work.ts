@@ -18,12 +18,19 @@ export async function countWork() {
   session.connect();
   await session.post("Profiler.enable");
   await session.post("Profiler.startPreciseCoverage", { callCount: true });
+  const takeCalls = async () => {
+    const { result } = await session.post("Profiler.takePreciseCoverage");
+    return result.flatMap((file) =>
+      file.functions.map((it) => ({ place: `${file.url} ${it.functionName}`, count: it.ranges[0]?.count ?? 0 })),
+    );
+  };
   return {
+    /** The calls of each function since the start, or since work was last taken. A place is `URL NAME`. */
+    takeCalls,
     /** The work since the start, or since the last call. */
     async take(): Promise<Work> {
-      const { result } = await session.post("Profiler.takePreciseCoverage");
-      const calls = result.flatMap((file) => file.functions.map((it) => ({ place: `${file.url} ${it.functionName}`, ...it })));
-      const countOf = (place: string) => calls.find((it) => it.place.endsWith(`/${place}`))?.ranges[0]?.count ?? 0;
+      const calls = await takeCalls();
+      const countOf = (place: string) => calls.find((it) => it.place.endsWith(`/${place}`))?.count ?? 0;
       return Object.fromEntries(Object.entries(functions).map(([kind, place]) => [kind, countOf(place)])) as Work;
     },
     async [Symbol.asyncDispose]() {

@@ -3,7 +3,8 @@ import { sourceKindOf } from "../../fleet/helm-op.ts";
 import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
 import type { ClusterRecord, GitRepoRecord } from "../../fleet/record.ts";
 import { listNames } from "../../message/sentences/names.ts";
-import { compileMatcher, coversNamespace, selectsAll } from "../../notification/resolving/match.ts";
+import { findSelecting } from "../../notification/resolving/find-selecting.ts";
+import { coversNamespace, selectsAll } from "../../notification/resolving/match.ts";
 import { matchesCluster } from "../../notification/resolving/matches-cluster.ts";
 import type { ClusterMatch, Problem } from "../../notification/rule.ts";
 import { isClusterEvent } from "../../notification/schema/destination-events.ts";
@@ -11,6 +12,7 @@ import type { Notification } from "../../notification/schema/notification.ts";
 import { placedDestinations } from "../../notification/schema/placed-destinations.ts";
 import type { CoreState } from "../../state/core-state.ts";
 import { nearest } from "../../text/suggest.ts";
+import { byNotification } from "../problem-owners.ts";
 
 // These warnings name only what their reader may see. That is the Notification's own namespace. The status of a
 // ClusterNotification may have readers in many tenants, so it names only what is in the platform's namespaces.
@@ -19,15 +21,25 @@ import { nearest } from "../../text/suggest.ts";
 export function findingUnmatched(state: CoreState): (own: Notification) => readonly Problem[] {
   const gitRepos = [...state.inventory.gitRepos(), ...state.gitReposElsewhere.all()];
   const byNamespace = Map.groupBy(gitRepos, (it) => it.namespace);
+  const valid = state.notifications.resolution.levels.valid.map((it) => it.notification);
+  const selectedBy = byNotification(gitRepos, (gitRepo) => findSelecting(valid, gitRepo).map((it) => it.identity));
+  const idleCounts = new Map<string, number>();
   return (own) => {
     if (own.spec.suspend === true) return [];
     const visible = own.identity.kind === "Notification" ? (byNamespace.get(own.identity.namespace) ?? []) : gitRepos;
     // Before the first GitRepo, a Notification for all GitRepos has no mistake.
     const isEarly = gitRepos.length === 0 && selectsAll(own);
-    const isIdle = !isEarly && !visible.some(compileMatcher(own)) && !isOnlyForClusters(own);
-    return [...(isIdle ? [nothingSelected(own, visible)] : []), ...emptyTargets(state, { own, visible })];
+    const selected = selectedBy(own.identity);
+    const ofTargets = emptyTargets(state, { own, selected });
+    if (isEarly || selected.length > 0 || isOnlyForClusters(own)) return ofTargets;
+    const idleCount = (idleCounts.get(own.identity.namespace) ?? 0) + 1;
+    idleCounts.set(own.identity.namespace, idleCount);
+    return [nothingSelected(own, visible, idleCount <= hintedMax), ...ofTargets];
   };
 }
+
+/** A hint reads the names of all GitRepos, so only this many Notifications of a namespace get one. */
+const hintedMax = 20;
 
 function isOnlyForClusters({ spec }: Notification): boolean {
   const lists = placedDestinations(spec).map((it) => it.written.events);
@@ -38,7 +50,7 @@ function mayName({ identity }: Notification, namespace: string): boolean {
   return identity.kind === "Notification" ? namespace === identity.namespace : isPlatformNamespace(namespace);
 }
 
-function nothingSelected(own: Notification, visible: readonly GitRepoRecord[]): Problem {
+function nothingSelected(own: Notification, visible: readonly GitRepoRecord[], hasHints: boolean): Problem {
   const { identity, spec } = own;
   const problem = (path: Problem["path"], text: string) => ({
     code: "NothingSelected",
@@ -49,7 +61,7 @@ function nothingSelected(own: Notification, visible: readonly GitRepoRecord[]): 
     const remedy = "Apply it in the namespace of your GitRepos, such as fleet-default.";
     return problem([], `a Notification is about its own namespace, and ${identity.namespace} has none. ${remedy}`);
   }
-  const named = visible.filter((it) => mayName(own, it.namespace));
+  const named = hasHints ? visible.filter((it) => mayName(own, it.namespace)) : [];
   const names = [...new Set(named.filter((it) => sourceKindOf(it.name) === "GitRepo").map((it) => it.name))].sort();
   const meant = (spec.gitRepos?.names ?? [])
     .flatMap((it) => nearest(it, names) ?? [])
@@ -66,7 +78,7 @@ const namesShownMax = 8;
 
 function emptyTargets(
   state: CoreState,
-  { own, visible }: { own: Notification; visible: readonly GitRepoRecord[] },
+  { own, selected }: { own: Notification; selected: readonly GitRepoRecord[] },
 ): readonly Problem[] {
   const targets = (own.spec.targets ?? []).flatMap(({ name, match }, index) =>
     match === undefined ? [] : { name, match, index },
@@ -81,7 +93,7 @@ function emptyTargets(
   const doubtful = targets.filter((it) => !hasMatch(it.match, near));
   if (doubtful.length === 0) return [];
   // A BundleNamespaceMapping lets a GitRepo deploy to the clusters of another namespace.
-  const far = clustersOf(state, visible.filter(compileMatcher(own)));
+  const far = clustersOf(state, selected);
   if (near.length + far.length === 0) return [];
   const named = near.filter((it) => mayName(own, it.namespace));
   return doubtful

@@ -47,20 +47,12 @@ function clusterRulesIn(namespace: string, resolution: Resolution): readonly Pla
   return rules.map((rule) => ({ rule, namespace }));
 }
 
-/** A cache, because each report asks again. It ends with its resolution. */
-const madeAlone = new WeakMap<Resolution, Map<Notification, readonly PlacedRule[]>>();
-
 /** The rules that the Notification's first GitRepo will get. That GitRepo has no repository yet, so no grant is checked. */
 function rulesAlone(
   own: Notification,
   { resolution, valid }: { resolution: Resolution; valid: readonly Notification[] },
 ): readonly PlacedRule[] {
-  const made = madeAlone.get(resolution) ?? new Map<Notification, readonly PlacedRule[]>();
-  const known = made.get(own);
-  if (known !== undefined) return known;
   const namespace = own.identity.namespace || "fleet-default";
   const first = { namespace, name: "first", labels: {}, repo: "", branch: "", revision: "" };
-  const rules = resolution.rulesUnder([...levelsAbove(own, valid), own], first).rules.map((rule) => ({ rule, namespace }));
-  madeAlone.set(resolution, made.set(own, rules));
-  return rules;
+  return resolution.rulesUnder([...levelsAbove(own, valid), own], first).rules.map((rule) => ({ rule, namespace }));
 }

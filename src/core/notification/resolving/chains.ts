@@ -3,6 +3,7 @@ import type { InvalidNotification, Notification } from "../schema/notification.t
 import type { WrittenSpec } from "../schema/written-target.ts";
 import { coversNamespace, selectsAll } from "./match.ts";
 import { nameOf } from "./context-conflicts.ts";
+import { indexBy, memoize } from "./lookup.ts";
 
 // This file alone says which Notification overrides which. A **family** is a default with all its overrides, and has the default's
 // name. The default is the ClusterNotification of that name. Where none applies, it is the Notification of that name.
@@ -36,6 +37,34 @@ export function isClusterWide({ identity }: Notification): boolean {
 
 export function isVisibleIn(namespace: string, identity: NotificationIdentity): boolean {
   return identity.kind === "ClusterNotification" || identity.namespace === namespace;
+}
+
+/** The prefix of a Notification's keys in an index. */
+export function scopeOf({ kind, namespace }: NotificationIdentity): string {
+  return kind === "ClusterNotification" ? "*/" : `${namespace}/`;
+}
+
+/** The scopes that are visible in a namespace. */
+export function scopesFor(namespace: string): readonly string[] {
+  return ["*/", `${namespace}/`];
+}
+
+const findByRole = indexBy<Notification>((it) => {
+  const [scope, family] = [scopeOf(it.identity), familyNameOf(it)];
+  const role = hasOwnName(it) ? (selectsAll(it) ? [`${scope}name/${family}`] : []) : [`${scope}default`];
+  return [`${scope}name/${it.identity.name}`, ...role];
+});
+
+/** What a name can refer to in a namespace: the Notifications of that name, and their overrides for the whole workspace. */
+export function findNamed(all: readonly Notification[], namespace: string, name: string): readonly Notification[] {
+  const keys = scopesFor(namespace).map((it) => `${it}name/${name}`);
+  return findByRole(all, keys);
+}
+
+/** The Notifications that can be overridden in a namespace. */
+export function findDefaults(all: readonly Notification[], namespace: string): readonly Notification[] {
+  const keys = scopesFor(namespace).map((it) => `${it}default`);
+  return findByRole(all, keys);
 }
 
 /** Sorts ClusterNotifications and the Notifications of one namespace into families, in the order of their first members. */
@@ -80,9 +109,7 @@ export function overrideChains(family: Family): readonly Chain[] {
 export function levelsAbove(own: Notification, all: readonly Notification[]): readonly Notification[] {
   if (isClusterWide(own)) return [];
   const [name, { namespace }] = [familyNameOf(own), own.identity];
-  const others = all.filter(
-    (it) => familyNameOf(it) === name && isVisibleIn(namespace, it.identity) && it.identity !== own.identity,
-  );
+  const others = findNamed(all, namespace, name).filter((it) => familyNameOf(it) === name && it.identity !== own.identity);
   // A ClusterNotification for other namespaces gives way to the namespace's own default.
   const hasLocalDefault = others.some((it) => !isClusterWide(it) && !hasOwnName(it)) && hasOwnName(own);
   const applying = others.filter((it) => !hasLocalDefault || !isClusterWide(it) || coversNamespace(it, namespace));
@@ -91,9 +118,12 @@ export function levelsAbove(own: Notification, all: readonly Notification[]): re
   return selectsAll(own) ? family.top : workspaceChain(family);
 }
 
+const levelOnce = memoize<Notification>();
+
 /** An invalid Notification as a level without destinations. */
-export function levelOfInvalid({ stages, selection, kind, namespace, name }: InvalidNotification): Notification {
-  return stages ?? { identity: { kind, namespace, name }, generation: 0, creationMs: 0, spec: selection ?? {} };
+export function levelOfInvalid(invalid: InvalidNotification): Notification {
+  const { stages, selection: spec = {}, kind, namespace, name } = invalid;
+  return stages ?? levelOnce([invalid], () => ({ identity: { kind, namespace, name }, generation: 0, creationMs: 0, spec }));
 }
 
 export function specsOf(levels: readonly Notification[]): readonly WrittenSpec[] {

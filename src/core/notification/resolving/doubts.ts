@@ -11,20 +11,18 @@ import { type Surroundings, conditionsOf, unknownTargetsOf } from "./unknown-tar
 import type { WrittenSpec } from "../schema/written-target.ts";
 import { placedDestinations } from "../schema/placed-destinations.ts";
 import { levelsAbove, specsOf } from "./chains.ts";
+import { memoize } from "./lookup.ts";
 import { presetOf } from "../schema/with-preset.ts";
 
 /** The likely mistakes of a Notification that the Notifications alone show. They are warnings, and change no rule. */
 export function doubtsOf(own: Notification, around: Surroundings): readonly Problem[] {
   const above = specsOf(levelsAbove(own, around.valid));
-  const known = judged.get(own);
-  const isCurrent = known?.above.length === above.length && known.above.every((it, index) => it === above[index]);
-  const problems = isCurrent ? known.problems : [...ofValues(own), ...ofDestinations(own, above)];
-  judged.set(own, { above, problems });
+  const problems = judgeOnce([own, ...above], () => [...ofValues(own), ...ofDestinations(own, above)]);
   return [...unknownTargetsOf(own, around), ...problems];
 }
 
-/** A cache, because a change of any Notification asks again about all, and each filter is compiled and tried. */
-const judged = new WeakMap<Notification, { readonly above: readonly WrittenSpec[]; readonly problems: readonly Problem[] }>();
+/** A change of any Notification asks again about all, and each filter is compiled and tried. */
+const judgeOnce = memoize<readonly Problem[]>();
 
 function ofValues(own: Notification): readonly Problem[] {
   return conditionsOf(own).flatMap(({ when, path }) => below(path, impossibleValues(when)));

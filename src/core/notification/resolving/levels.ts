@@ -1,16 +1,19 @@
 import { isSameValue } from "../../fleet/same-record.ts";
 import type { NotificationIdentity } from "../rule.ts";
 import type { InvalidNotification, Notification } from "../schema/notification.ts";
-import { type Chain, familyNameOf, hasOwnName, isClusterWide, isVisibleIn, levelOfInvalid } from "./chains.ts";
-import { compileMatcher, coversNamespace, type GitRepoMatcher, type SelectedGitRepo } from "./match.ts";
+import { type Chain, familyNameOf, findNamed, hasOwnName, isClusterWide, isVisibleIn, levelOfInvalid } from "./chains.ts";
+import { findSelecting } from "./find-selecting.ts";
+import { coversNamespace, type SelectedGitRepo } from "./match.ts";
 import { type Completed, withTargetsFrom } from "./targets-from.ts";
 
 /** All Notifications as levels: `targetsFrom` is applied, and a default that was never valid keeps its place, without destinations. */
 export class Levels {
   readonly valid: readonly Completed[];
+  /** All levels that can apply, the ClusterNotifications first. A level stays the same object until it changes. */
+  readonly all: readonly Notification[];
+  readonly namespaces: ReadonlySet<string>;
   readonly clusterWide: readonly Notification[];
   readonly #byNamespace: ReadonlyMap<string, readonly Notification[]>;
-  readonly #matchers: ReadonlyMap<Notification, GitRepoMatcher>;
   readonly #invalid: ReadonlySet<Notification>;
   /** The invalid Notifications whose targets are not known. */
   readonly #unreadable: readonly NotificationIdentity[];
@@ -22,24 +25,21 @@ export class Levels {
     this.#invalid = new Set(invalid.map((it) => withTargetsFrom(levelOfInvalid(it), sources).notification));
     this.#unreadable = invalid.filter((it) => it.stages === undefined);
     const all = [...this.valid.map((it) => it.notification), ...this.#invalid];
-    this.#matchers = new Map(all.map((it) => [it, compileMatcher(it)]));
     this.clusterWide = all.filter(isClusterWide);
     const namespaced = all.filter((it) => !isClusterWide(it));
-    const groups = [...Map.groupBy(namespaced, (it) => it.identity.namespace)];
-    this.#byNamespace = new Map(groups.map(([name, own]) => [name, withoutStrays([...this.clusterWide, ...own])]));
-  }
-
-  hasNamespace(namespace: string): boolean {
-    return this.#byNamespace.has(namespace);
+    this.namespaces = new Set(namespaced.map((it) => it.identity.namespace));
+    const applying = namespaced.filter((it) => !isStray(it, all));
+    this.all = [...this.clusterWide, ...applying];
+    this.#byNamespace = Map.groupBy(applying, (it) => it.identity.namespace);
   }
 
   /** The ClusterNotifications, and then the namespace's Notifications. */
   in(namespace: string): readonly Notification[] {
-    return this.#byNamespace.get(namespace) ?? this.clusterWide;
+    return [...this.clusterWide, ...(this.#byNamespace.get(namespace) ?? [])];
   }
 
   selecting(gitRepo: SelectedGitRepo): readonly Notification[] {
-    return this.in(gitRepo.namespace).filter((it) => this.#matchers.get(it)?.(gitRepo));
+    return findSelecting(this.all, gitRepo);
   }
 
   /**
@@ -65,7 +65,7 @@ export class Levels {
 
   /** The stream's own Notification, and the members of its family that select one of its GitRepos. */
   #ofStream({ notification, gitRepoNamespace }: StreamPlace, gitRepos: readonly SelectedGitRepo[]): readonly Notification[] {
-    const own = this.in(gitRepoNamespace).filter((it) => isSameValue(it.identity, notification));
+    const own = findNamed(this.all, gitRepoNamespace, notification.name).filter((it) => isSameValue(it.identity, notification));
     return [...own, ...gitRepos.flatMap((it) => this.selecting(it))].filter((it) => familyNameOf(it) === notification.name);
   }
 }
@@ -78,13 +78,11 @@ interface StreamPlace {
 
 function isOverride(level: Notification, valid: readonly Notification[]): boolean {
   const { name, namespace } = level.identity;
-  return (
-    hasOwnName(level) || valid.some((it) => isClusterWide(it) && it.identity.name === name && coversNamespace(it, namespace))
-  );
+  const isDefault = (it: Notification) => isClusterWide(it) && coversNamespace(it, namespace);
+  return hasOwnName(level) || findNamed(valid, namespace, name).some(isDefault);
 }
 
-/** Leaves out the overrides whose default does not exist. After a typo in `overrides`, both would send. */
-function withoutStrays(levels: readonly Notification[]): readonly Notification[] {
-  const defaults = new Set(levels.filter((it) => !hasOwnName(it)).map(familyNameOf));
-  return levels.filter((it) => defaults.has(familyNameOf(it)));
+/** True for an override whose default does not exist. It is left out, or else both would send after a typo in `overrides`. */
+function isStray(level: Notification, all: readonly Notification[]): boolean {
+  return hasOwnName(level) && findNamed(all, level.identity.namespace, familyNameOf(level)).every(hasOwnName);
 }

@@ -1,10 +1,13 @@
 import { nearest } from "../../text/suggest.ts";
 import type { NotificationIdentity, Problem } from "../rule.ts";
 import type { Notification, NotificationProblem } from "../schema/notification.ts";
-import { type Family, familyNameOf, hasOwnName, isClusterWide, isVisibleIn } from "./chains.ts";
+import { type Family, familyNameOf, findDefaults, findNamed, hasOwnName, isClusterWide, isVisibleIn } from "./chains.ts";
 import { nameOf } from "./context-conflicts.ts";
 import { attemptsOnFinal } from "./final-destinations.ts";
+import { indexBy } from "./lookup.ts";
 import { coversNamespace } from "./match.ts";
+
+const findByName = indexBy<NotificationIdentity>((it) => [it.name]);
 
 /** The problem of a Notification whose `spec.overrides` names no valid default. */
 export function unknownDefault(
@@ -13,16 +16,17 @@ export function unknownDefault(
 ): readonly Problem[] {
   if (!hasOwnName(own)) return [];
   const [name, { namespace }] = [familyNameOf(own), own.identity];
-  const visible = valid.filter((it) => isVisibleIn(namespace, it.identity));
+  const visible = findNamed(valid, namespace, name);
   const defaults = visible.filter((it) => !hasOwnName(it));
   const problem = (message: string) => [{ code: "NothingToOverride", path: ["spec", "overrides"], message }];
-  const broken = invalid.filter((it) => it.name === name && isVisibleIn(namespace, it));
+  const broken = findByName(invalid, [name]).filter((it) => isVisibleIn(namespace, it));
   if (defaults.some((it) => it.identity.name === name) && broken.every((it) => it.kind === "Notification")) return [];
   if (broken.length > 0) return problem(`"${name}" is invalid, so this override waits. Fix that one: its status says how.`);
   const override = visible.find((it) => it.identity.name === name);
   if (override !== undefined) return problem(`"${name}" is an override itself. Write overrides: ${familyNameOf(override)}.`);
   // A tenant must not learn the names of ClusterNotifications that are for other namespaces.
-  const near = nearest(name, defaults.filter((it) => coversNamespace(it, namespace)).map(familyNameOf));
+  const known = findDefaults(valid, namespace).filter((it) => coversNamespace(it, namespace));
+  const near = nearest(name, known.map(familyNameOf));
   const remedy = near === null ? "Write the name of one, or remove overrides." : `Did you mean "${near}"?`;
   return problem(`No ClusterNotification, and no Notification of this namespace, is called "${name}". ${remedy}`);
 }

@@ -1,7 +1,6 @@
 import { unreportedHelmOps } from "./helm-ops.ts";
 import { type RepositoryPolicy, trustOf } from "./repository-policy.ts";
 import { type Completed, withTargetsFrom } from "./targets-from.ts";
-import { doubtsOf } from "./doubts.ts";
 import { withheldSecrets } from "./withheld-secrets.ts";
 import type { NotificationIdentity, Problem } from "../rule.ts";
 import { incompletenessOf } from "../schema/incomplete.ts";
@@ -10,7 +9,10 @@ import { targetOf, wholeDestination } from "./target-set.ts";
 import type { WrittenDestination } from "../schema/written-destination.ts";
 import type { WrittenSpec } from "../schema/written-target.ts";
 import { familyNameOf, levelsAbove, specsOf } from "./chains.ts";
+import { memoize } from "./lookup.ts";
 import { unknownDefault } from "./override-problems.ts";
+
+const findOnce = memoize<readonly NotificationProblem[]>();
 
 /** The problems of all valid Notifications that do not depend on a GitRepo. */
 export function problemsAmong(
@@ -23,7 +25,8 @@ export function problemsAmong(
     // Without its default, all that an override inherits would seem to be missing too.
     if (unknown.length > 0) return unknown.map((problem) => ({ notification: own.identity, problem }));
     const above = levelsAbove(own, valid);
-    return [...problemsOf(own, above), ...withheldSecrets(own, { above, trust: trustOf(own.identity.namespace, policy) })];
+    const findWithheld = () => withheldSecrets(own, { above, trust: trustOf(own.identity.namespace, policy) });
+    return findOnce([policy, own, ...above], () => [...problemsOf(own, above), ...findWithheld()]);
   });
   return [...completed.flatMap((it) => it.problems), ...ofEach];
 }
@@ -40,15 +43,6 @@ export function specProblemsOf(
   if (unknown.length > 0) return unknown;
   const above = levelsAbove(own, valid).map((it) => withTargetsFrom(it, sources).notification);
   return [...problems, ...problemsOf(asWritten, above)].map((it) => it.problem);
-}
-
-export function warningsOf(
-  valid: readonly Notification[],
-  invalid: readonly NotificationIdentity[],
-): readonly NotificationProblem[] {
-  return valid.flatMap((it) =>
-    doubtsOf(it, { valid, invalid, isComplete: true }).map((problem) => ({ notification: it.identity, problem })),
-  );
 }
 
 /**

@@ -5,15 +5,17 @@ import { canReport } from "./helm-ops.ts";
 import { limits } from "../../limits.ts";
 import { isSelectedAlike, matcherWithoutLabels, type SelectedGitRepo } from "./match.ts";
 import { type Reservations, settleReserved } from "./reserved-contexts.ts";
-import { problemsAmong, warningsOf } from "./resolve-problems.ts";
+import { problemsAmong } from "./resolve-problems.ts";
+import { doubtsOf } from "./doubts.ts";
 import { type Chain, familiesOf, winningChain, workspaceChain } from "./chains.ts";
 import { Levels } from "./levels.ts";
+import { memoize } from "./lookup.ts";
 import { familyProblems } from "./override-problems.ts";
 import { rulesOfChain } from "./rules-of-chain.ts";
 import { type ClusterReceiver, clusterReceiversOf, gitRepoRulesOf, workspaceRulesOf } from "./rules-of-family.ts";
 import type { InvalidNotification, Notification, NotificationProblem } from "../schema/notification.ts";
 import { anyRepository, settlePolicy, withGrant } from "./repository-policy.ts";
-import type { Rule, TargetSet } from "../rule.ts";
+import type { Problem, Rule, TargetSet } from "../rule.ts";
 import type { IsOwnHost } from "../../destination/account.ts";
 import type { Site } from "../../destination/host.ts";
 import { gitHubCom } from "../../destination/hosts/github-site.ts";
@@ -30,13 +32,13 @@ export interface Resolution {
   readonly problems: readonly NotificationProblem[];
   /** Likely mistakes that change no rule. */
   readonly warnings: readonly NotificationProblem[];
+  warningsOf(own: Notification): readonly Problem[];
   /**
    * The rules of one GitRepo, suspended ones included, and their conflicts. They depend only on its namespace, name, labels and
-   * repository, and for a status context on its branch or revision. The result is cached until one of these changes. Costs
-   * O(ClusterNotifications + Notifications of the namespace).
+   * repository, and for a status context on its branch or revision. The result is cached until one of these changes.
    */
   rulesOf(gitRepo: SelectedGitRepo): Settled;
-  /** The rules that the GitRepo would have if exactly these levels selected it. Nothing is cached. */
+  /** The rules that the GitRepo would have if exactly these levels selected it. */
   rulesUnder(selecting: readonly Notification[], gitRepo: SelectedGitRepo): Settled;
   readonly levels: Levels;
   /** The targets by which the gauge divides the GitRepo's clusters, independent of destinations. */
@@ -52,7 +54,12 @@ interface HostAccess extends Omit<Reservations, "finalRulesOf"> {
   readonly ownSite: Site;
   /** `SIGNALMAN_BOARD_URL`; "" if there is none. */
   readonly boardUrl: string;
+  /** The cache of `rulesOf`. A caller that passes it on to the next resolution must delete the entries that have changed. */
+  readonly knownRules: KnownRules;
 }
+
+/** By `namespace/name`. */
+export type KnownRules = Map<string, { readonly gitRepo: SelectedGitRepo; readonly rules: Settled }>;
 
 /**
  * Makes the rules of all Notifications (docs/reference/configuration.md#overrides). For one GitRepo:
@@ -70,8 +77,6 @@ export function resolveRules(
   access: Partial<HostAccess> = {},
   invalid: readonly InvalidNotification[] = [],
 ): Resolution {
-  // Resolve on first use. At startup each arriving Notification changes the result, and only the last result is read.
-  let made: Resolution | null = null;
   const unlimited = {
     policy: anyRepository,
     isOwnHost: () => true,
@@ -79,26 +84,15 @@ export function resolveRules(
     boardUrl: "",
     installation: "",
     isWorkspace: () => false,
+    knownRules: new Map(),
   };
-  const resolution = () => (made ??= resolve(notifications, { ...unlimited, ...access }, invalid));
-  return {
-    get problems() {
-      return resolution().problems;
-    },
-    get levels() {
-      return resolution().levels;
-    },
-    get warnings() {
-      return resolution().warnings;
-    },
-    clusterRulesOf: (namespace) => resolution().clusterRulesOf(namespace),
-    clusterReceiversOf: (namespace) => resolution().clusterReceiversOf(namespace),
-    rulesOf: (gitRepo) => resolution().rulesOf(gitRepo),
-    rulesUnder: (selecting, gitRepo) => resolution().rulesUnder(selecting, gitRepo),
-    finestTargetsOf: (gitRepo) => resolution().finestTargetsOf(gitRepo),
-    stageSourcesOf: (subject) => resolution().stageSourcesOf(subject),
-  };
+  return resolve(notifications, { ...unlimited, ...access }, invalid);
 }
+
+// Most GitRepos share the same levels, and an edit changes few of them.
+const mergeOnce = memoize<readonly Rule[]>();
+const targetsOnce = memoize<TargetSet>();
+const sourcesOnce = memoize<StageSources>();
 
 function resolve(
   notifications: readonly Notification[],
@@ -107,41 +101,46 @@ function resolve(
 ): Resolution {
   const levels = new Levels(notifications, invalid);
   // Many rules share a condition.
-  const conditionOf = cachedBy((source: string) => source, compileCondition);
+  const conditionOf = cached(compileCondition);
   const { installation, policy } = access;
   const merge = (chain: Chain) =>
-    rulesOfChain(chain, { conditionOf, policy }).map((rule): Rule => ({
+    mergeOnce([policy, ...chain], () => rulesOfChain(chain, { conditionOf, policy })).map((rule): Rule => ({
       ...rule,
       ...(installation !== "" && { installation }),
       ...(!rule.isFinal && levels.isHeldBack(chain) && { suspended: true }),
     }));
-  // Most GitRepos share the same levels.
-  const mergeOnce = cachedBy(keyOfLevels, merge);
+  // Rules are large, so the GitRepos of one chain share them.
+  const shareOnce = memoize<readonly Rule[]>();
+  const share = (chain: Chain) => shareOnce(chain, () => merge(chain));
   const reservations: HostAccess & Reservations = {
     ...access,
-    isWorkspace: (namespace) => levels.hasNamespace(namespace) || access.isWorkspace(namespace),
-    finalRulesOf: finalRulesAmong(levels.clusterWide, mergeOnce),
+    isWorkspace: (namespace) => levels.namespaces.has(namespace) || access.isWorkspace(namespace),
+    finalRulesOf: finalRulesAmong(levels.clusterWide, share),
   };
-  const targetsUnder = cachedBy(keyOfLevels, (it) => finestTargets(familiesOf(it).map(winningChain)));
-  const sourcesUnder = cachedBy(keyOfLevels, (it) => stageSourcesOf(familiesOf(it).map(winningChain)));
+  const targetsUnder = (all: Chain) => targetsOnce(all, () => finestTargets(familiesOf(all).map(winningChain)));
+  const sourcesUnder = (all: Chain) => sourcesOnce(all, () => stageSourcesOf(familiesOf(all).map(winningChain)));
   // These three are needed each time the clusters are checked.
-  const sourcesIn = cachedBy(String, (it: string) => stageSourcesOf(familiesOf(levels.in(it)).map(workspaceChain)));
-  const rulesIn = cachedBy(String, (it: string) =>
-    familiesOf(levels.in(it)).flatMap((family) => workspaceRulesOf(family, mergeOnce)),
-  );
-  const receiversIn = cachedBy(String, (it: string) =>
-    familiesOf(levels.in(it)).flatMap((family) => clusterReceiversOf(family, mergeOnce, it)),
-  );
+  const sourcesIn = cached((it) => stageSourcesOf(familiesOf(levels.in(it)).map(workspaceChain)));
+  const rulesIn = cached((it) => familiesOf(levels.in(it)).flatMap((family) => workspaceRulesOf(family, share)));
+  const receiversIn = cached((it) => familiesOf(levels.in(it)).flatMap((family) => clusterReceiversOf(family, share, it)));
+  const rulesUnder: Resolution["rulesUnder"] = (selecting, gitRepo) => settle(gitRepo, { selecting, merge: share }, reservations);
+  let problems: Resolution["problems"] | undefined;
+  const around = { valid: notifications, invalid, isComplete: true };
   return {
     levels,
-    problems: problemsAmong(levels.valid, { policy, invalid }),
-    warnings: warningsOf(notifications, invalid),
+    get problems() {
+      return (problems ??= problemsAmong(levels.valid, { policy, invalid }));
+    },
+    get warnings() {
+      return notifications.flatMap((it) => doubtsOf(it, around).map((problem) => ({ notification: it.identity, problem })));
+    },
+    warningsOf: (own) => doubtsOf(own, around),
     finestTargetsOf: (gitRepo) => targetsUnder(levels.selecting(gitRepo)),
     stageSourcesOf: (it) => (typeof it === "string" ? sourcesIn(it) : sourcesUnder(levels.selecting(it))),
     clusterRulesOf: rulesIn,
     clusterReceiversOf: receiversIn,
-    rulesOf: onceForEach((gitRepo) => settle(gitRepo, { selecting: levels.selecting(gitRepo), merge: mergeOnce }, reservations)),
-    rulesUnder: (selecting, gitRepo) => settle(gitRepo, { selecting, merge }, reservations),
+    rulesOf: onceForEach(access.knownRules, (gitRepo) => rulesUnder(levels.selecting(gitRepo), gitRepo)),
+    rulesUnder,
   };
 }
 
@@ -175,8 +174,7 @@ function finalRulesAmong(upper: readonly Notification[], merge: Merge): Reservat
  * Caches a GitRepo's rules until a field that they depend on changes. Each poll makes a new record of the GitRepo, and each of
  * its streams asks for the rules. Bounded by `limits.gitReposKnownMax`.
  */
-function onceForEach(make: Resolution["rulesOf"]): Resolution["rulesOf"] {
-  const known = new Map<string, { gitRepo: SelectedGitRepo; rules: Settled }>();
+function onceForEach(known: KnownRules, make: Resolution["rulesOf"]): Resolution["rulesOf"] {
   return (gitRepo) => {
     const key = `${gitRepo.namespace}/${gitRepo.name}`;
     const before = known.get(key);
@@ -188,16 +186,11 @@ function onceForEach(make: Resolution["rulesOf"]): Resolution["rulesOf"] {
   };
 }
 
-function keyOfLevels(levels: readonly Notification[]): string {
-  return JSON.stringify(levels.map((it) => it.identity));
-}
-
 /** Calls `make` once for each key. The results are kept until a Notification changes. */
-function cachedBy<Input, Result>(keyOf: (input: Input) => string, make: (input: Input) => Result): (input: Input) => Result {
+function cached<Result>(make: (key: string) => Result): (key: string) => Result {
   const known = new Map<string, Result>();
-  return (input) => {
-    const key = keyOf(input);
-    const result = known.get(key) ?? make(input);
+  return (key) => {
+    const result = known.get(key) ?? make(key);
     known.set(key, result);
     return result;
   };

@@ -1,5 +1,6 @@
 import { nameOf, numberOf, objectOf, parseJson } from "../../fleet/raw-value.ts";
-import { hasOwnName, isClusterWide, levelsAbove } from "./chains.ts";
+import { familyNameOf, findDefaults, findNamed, hasOwnName, isClusterWide, levelOfInvalid, levelsAbove } from "./chains.ts";
+import { findExcess } from "./excess.ts";
 import { selectsAll } from "./match.ts";
 import { specProblemsOf } from "./resolve-problems.ts";
 import type { NotificationIdentity, Problem } from "../rule.ts";
@@ -97,12 +98,18 @@ export function chooseSpecs<Read extends Candidates>(
   const chosen = new Map(all.map((it) => [it, it.current ?? it.previous]));
   const rejections = new Map<Read, readonly Problem[]>();
   const invalid = all.flatMap((it) => (it.previous === null && it.unparsed) || []);
-  const othersOf = (own: Read) => all.flatMap((it) => (it !== own && chosen.get(it)?.notification) || []);
+  const othersOf = findingOthers(chosen, invalid);
   const edits = all.flatMap((own) =>
     isComplete && own.current && own.current !== own.previous ? { own, edit: own.current.notification } : [],
   );
+  const inEffect = all.flatMap((it) => it.previous?.notification ?? []);
+  const excess = findExcess(
+    edits.map((it) => it.edit),
+    inEffect,
+  );
   for (const { own, edit } of edits.sort((one, other) => depthOf(one.edit) - depthOf(other.edit))) {
-    const problems = findRejection(edit, own.previous?.notification, { others: othersOf(own), invalid });
+    const [previous, tooMany] = [own.previous?.notification, excess.get(edit)];
+    const problems = tooMany ? [tooMany] : findRejection(edit, previous, othersOf(own, edit));
     if (problems.length === 0) continue;
     chosen.set(own, own.previous);
     rejections.set(own, problems);
@@ -112,10 +119,30 @@ export function chooseSpecs<Read extends Candidates>(
     const problems = own.unparsed?.problems ?? rejections.get(own) ?? [];
     const choice = { ...own, lastValid: version?.saved ?? null, problems };
     if (problems.length === 0) return { ...choice, notification: version?.notification ?? null };
-    const aboveOf = (it: Notification) => levelsAbove(it, othersOf(own));
+    const aboveOf = (it: Notification) => levelsAbove(it, othersOf(own, it).others);
+    if (version === null && own.current && excess.has(own.current.notification)) return { ...choice, notification: null };
     if (version === null) return { ...choice, notification: suspendingOverride(own, aboveOf) };
     return { ...choice, notification: withSuspensions(version.notification, own.rawSpec, aboveOf(version.notification)) };
   });
+}
+
+/** Returns a function that finds the few others on which a new spec of `own`, or its previous one, can depend. */
+function findingOthers(chosen: ReadonlyMap<Candidates, Version | null>, invalid: readonly InvalidNotification[]) {
+  const owners = new Map<Notification, Candidates>();
+  for (const own of chosen.keys()) for (const it of [own.current, own.previous]) if (it) owners.set(it.notification, own);
+  const invalidByLevel = new Map(invalid.map((it) => [levelOfInvalid(it), it]));
+  const versions = [...owners.keys(), ...invalidByLevel.keys()];
+  return (own: Candidates, spec: Notification): Parameters<typeof specProblemsOf>[1] => {
+    const find = (name: string | undefined) => (name === undefined ? [] : findNamed(versions, own.identity.namespace, name));
+    const isOther = (it: Notification) => owners.get(it) !== own && chosen.get(owners.get(it) ?? own)?.notification === it;
+    const specs = [spec, own.previous?.notification ?? spec];
+    const above = specs.map(familyNameOf).flatMap(find);
+    // If the default does not exist, the message suggests one.
+    const isStray = hasOwnName(spec) && find(familyNameOf(spec)).filter(isOther).every(hasOwnName);
+    const suggested = isStray ? findDefaults(versions, own.identity.namespace) : [];
+    const found = [...new Set([...suggested, ...above, ...[...specs, ...above].flatMap((it) => find(it.spec.targetsFrom))])];
+    return { others: found.filter(isOther), invalid: found.flatMap((it) => invalidByLevel.get(it) ?? []) };
+  };
 }
 
 /**

@@ -1,7 +1,8 @@
 import { isSameValue } from "../../fleet/same-record.ts";
 import type { Notification, NotificationProblem } from "../schema/notification.ts";
 import type { WrittenTarget } from "../schema/written-target.ts";
-import { familiesOf, familyNameOf, hasOwnName, isVisibleIn, workspaceChain } from "./chains.ts";
+import { familiesOf, familyNameOf, findNamed, hasOwnName, workspaceChain } from "./chains.ts";
+import { memoize } from "./lookup.ts";
 
 /** A Notification after `targetsFrom` is applied, with a problem if that gave no targets. */
 export interface Completed {
@@ -11,21 +12,28 @@ export interface Completed {
   readonly problems: readonly NotificationProblem[];
 }
 
+const completeOnce = memoize<Completed>();
+
 /**
  * Applies `targetsFrom`. If that gives no targets, the Notification stays in force without them: to report all clusters together
  * is better than to report nothing.
  */
 export function withTargetsFrom(own: Notification, all: readonly Notification[]): Completed {
-  const { targetsFrom: name, targets: written = [] } = own.spec;
+  const { targetsFrom: name } = own.spec;
   if (name === undefined) return { notification: own, asWritten: own, problems: [] };
+  const visible = findNamed(all, own.identity.namespace, name);
   const named = (["ClusterNotification", "Notification"] as const).flatMap((kind) => {
     const namespace = kind === "Notification" ? own.identity.namespace : "";
-    return all.filter((it) => it !== own && isSameValue(it.identity, { kind, namespace, name }));
+    return visible.filter((it) => it !== own && isSameValue(it.identity, { kind, namespace, name }));
   });
   // The workspace's override gives its targets under any name.
-  const visible = all.filter((it) => familyNameOf(it) === name && isVisibleIn(own.identity.namespace, it.identity));
-  const ofWorkspace = familiesOf(visible).flatMap(workspaceChain);
+  const ofWorkspace = familiesOf(visible.filter((it) => familyNameOf(it) === name)).flatMap(workspaceChain);
   const levels = [...named, ...ofWorkspace.filter((it) => it !== own && hasOwnName(it))];
+  return completeOnce([own, ...levels], () => takeTargets(own, levels));
+}
+
+function takeTargets(own: Notification, levels: readonly Notification[]): Completed {
+  const { targetsFrom: name, targets: written = [] } = own.spec;
   // A target is copied without `destinations` and `suspend`, which concern only the Notification that wrote them.
   const taken = joined(
     levels.flatMap((it) => it.spec.targets ?? []).map(({ destinations: _destinations, suspend: _suspend, ...it }) => it),

@@ -6,7 +6,8 @@ import type { InvalidNotification, Notification } from "../schema/notification.t
 import { finalNamesOf } from "./final-destinations.ts";
 import { withTargetsFrom } from "./targets-from.ts";
 import { placedDestinations } from "../schema/placed-destinations.ts";
-import { familyNameOf, isVisibleIn, levelOfInvalid } from "./chains.ts";
+import { familyNameOf, isClusterWide, levelOfInvalid, scopeOf, scopesFor } from "./chains.ts";
+import { indexBy, memoize } from "./lookup.ts";
 
 /** The Notifications from which a Notification can get further targets. */
 export interface Surroundings {
@@ -21,23 +22,18 @@ export interface Surroundings {
  * in force. There are none while some of its targets cannot be read.
  */
 export function unknownTargetsOf(own: Notification, around: Surroundings): readonly Problem[] {
-  const compared = conditionsOf(own).flatMap(({ when, ...place }) =>
-    // The clusters outside of all targets have the name "".
-    comparedTexts(when, ["target", "name"]).flatMap((it) => (it.text === "" ? [] : { ...it, ...place })),
-  );
+  const compared = compareOnce([own], () => comparisonsIn(own));
   if (compared.length === 0) return [];
-  const isUpper = own.identity.kind === "ClusterNotification";
-  const isOtherLevel = (it: Notification) =>
-    it !== own && familyNameOf(it) === familyNameOf(own) && (isUpper || isVisibleIn(own.identity.namespace, it.identity));
-  const others = around.valid.filter(isOtherLevel);
+  const isUpper = isClusterWide(own);
+  const family = describeFamily(own, around);
   const ownNames = targetNamesOf([own], around);
-  const joinedNames = around.invalid.map(levelOfInvalid).some(isOtherLevel) ? null : targetNamesOf([own, ...others], around);
+  const joinedNames = ownNames && family.names && [...new Set([...ownNames, ...family.names])];
   const finalNames = finalNamesOf(own.spec);
   return compared.flatMap(({ text, line, column, path, destination }) => {
     const isFinal = finalNames.has(destination);
     const names = isFinal ? ownNames : joinedNames;
     if (names === null || names.includes(text)) return [];
-    const isSure = around.isComplete || isFinal || (!isUpper && others.length > 0);
+    const isSure = around.isComplete || isFinal || (!isUpper && family.size > 1);
     const doubt = isSure
       ? ""
       : `, unless a ${isUpper ? "" : "Cluster"}Notification "${familyNameOf(own)}" in the cluster adds it`;
@@ -46,6 +42,32 @@ export function unknownTargetsOf(own: Notification, around: Surroundings): reado
     const message = `Line ${line}, column ${column}: target.name is never ${printable(text)}: no target has that name${doubt}. ${remedy}`;
     return [{ code: "UnknownTarget", path, message, at: { line, column } }];
   });
+}
+
+const compareOnce = memoize<ReturnType<typeof comparisonsIn>>();
+
+function comparisonsIn(own: Notification) {
+  return conditionsOf(own).flatMap(({ when, ...place }) =>
+    // The clusters outside of all targets have the name "".
+    comparedTexts(when, ["target", "name"]).flatMap((it) => (it.text === "" ? [] : { ...it, ...place })),
+  );
+}
+
+const familyKeysOf = (it: Notification) => [familyNameOf(it), scopeOf(it.identity) + familyNameOf(it)];
+const findValid = indexBy(familyKeysOf);
+const findInvalid = indexBy((it: InvalidNotification) => familyKeysOf(levelOfInvalid(it)));
+const familiesOnce = memoize<Map<string, { size: number; names: readonly string[] | null }>>();
+
+/** The members of its family that a Notification can see, itself included. It is the same for all overrides of a namespace. */
+function describeFamily(own: Notification, around: Surroundings) {
+  const keys = (isClusterWide(own) ? [""] : scopesFor(own.identity.namespace)).map((it) => it + familyNameOf(own));
+  const families = familiesOnce([around], () => new Map());
+  const known = families.get(keys.join());
+  if (known !== undefined) return known;
+  const members = findValid(around.valid, keys);
+  const names = findInvalid(around.invalid, keys).length > 0 ? null : targetNamesOf(members, around);
+  families.set(keys.join(), { size: members.length, names });
+  return { size: members.length, names };
 }
 
 function remedyFor(text: string, names: readonly string[]): string {
@@ -58,6 +80,7 @@ function remedyFor(text: string, names: readonly string[]): string {
 /** The names of the targets of these Notifications, including `targetsFrom`; null if that source cannot be read. */
 function targetNamesOf(levels: readonly Notification[], { valid, invalid }: Surroundings): readonly string[] | null {
   const takesFromInvalid = ({ identity, spec }: Notification) =>
+    spec.targetsFrom !== undefined &&
     invalid.some(
       (it) => it.name === spec.targetsFrom && (it.kind === "ClusterNotification" || it.namespace === identity.namespace),
     );

@@ -1,0 +1,43 @@
+// Thousands of Notifications each depend on a few others. `indexBy` finds those few, and `memoize` keeps what follows from them.
+// Both go by the identity of objects, which never change. So nothing has to be invalidated, and a result is freed with its inputs.
+
+interface Memo<Result> {
+  next?: WeakMap<object, Memo<Result>>;
+  result?: Result;
+}
+
+/** Returns a function that calls `make` once for each list of inputs. `make` may depend on nothing else. */
+export function memoize<Result>(): (inputs: readonly object[], make: () => Result) => Result {
+  const root: Memo<Result> = {};
+  return (inputs, make) => {
+    let memo = root;
+    for (const input of inputs) {
+      const next = memo.next?.get(input) ?? {};
+      (memo.next ??= new WeakMap()).set(input, next);
+      memo = next;
+    }
+    return (memo.result ??= make());
+  };
+}
+
+/**
+ * Returns a function that finds the items that have any of some keys, in the order of their list. A list is indexed at its first
+ * use, so pass the same array each time. `countOf` says how many earlier items have a key.
+ */
+export function indexBy<Item>(
+  keysOf: (item: Item, countOf: (key: string) => number) => readonly string[],
+): (all: readonly Item[], keys: readonly string[]) => readonly Item[] {
+  const once = memoize<ReadonlyMap<string, readonly number[]>>();
+  const build = (all: readonly Item[]) => {
+    const index = new Map<string, number[]>();
+    for (const [place, item] of all.entries())
+      for (const key of keysOf(item, (it) => index.get(it)?.length ?? 0))
+        if (index.get(key)?.push(place) === undefined) index.set(key, [place]);
+    return index;
+  };
+  return (all, keys) => {
+    const index = once([all], () => build(all));
+    const places = new Set(keys.flatMap((it) => index.get(it) ?? []));
+    return [...places].sort((one, other) => one - other).map((it) => all[it] as Item);
+  };
+}
