@@ -12,13 +12,14 @@ import type { WrittenSpec } from "../schema/written-target.ts";
 import { placedDestinations } from "../schema/placed-destinations.ts";
 import { levelsAbove, specsOf } from "./chains.ts";
 import { memoize } from "./lookup.ts";
+import { findSelfReference } from "./override-problems.ts";
 import { presetOf } from "../schema/with-preset.ts";
 
 /** The likely mistakes of a Notification that the Notifications alone show. They are warnings, and change no rule. */
 export function doubtsOf(own: Notification, around: Surroundings): readonly Problem[] {
   const above = specsOf(levelsAbove(own, around.valid));
   const problems = judgeOnce([own, ...above], () => [...ofValues(own), ...ofDestinations(own, above)]);
-  return [...unknownTargetsOf(own, around), ...problems];
+  return [...findSelfReference(own, around), ...unknownTargetsOf(own, around), ...problems];
 }
 
 /** A change of any Notification asks again about all, and each filter is compiled and tried. */

@@ -6,6 +6,7 @@ import { nameOf } from "./context-conflicts.ts";
 import { attemptsOnFinal } from "./final-destinations.ts";
 import { indexBy } from "./lookup.ts";
 import { coversNamespace } from "./match.ts";
+import type { Surroundings } from "./unknown-targets.ts";
 
 const findByName = indexBy<NotificationIdentity>((it) => [it.name]);
 
@@ -29,6 +30,18 @@ export function unknownDefault(
   const near = nearest(name, known.map(familyNameOf));
   const remedy = near === null ? "Write the name of one, or remove overrides." : `Did you mean "${near}"?`;
   return problem(`No ClusterNotification, and no Notification of this namespace, is called "${name}". ${remedy}`);
+}
+
+/** The warning for a Notification whose `spec.overrides` is its own name. It works as a default, so it stays in force. */
+export function findSelfReference(own: Notification, { valid, invalid, isComplete }: Surroundings): readonly Problem[] {
+  const { name, namespace } = own.identity;
+  if (!("overrides" in own.spec) || own.spec.overrides !== name) return [];
+  const named = [...findNamed(valid, namespace, name).map((it) => it.identity), ...findByName(invalid, [name])];
+  if (named.some((it) => it.kind === "ClusterNotification")) return [];
+  const message =
+    `"${name}" is this Notification's own name, and no ClusterNotification${isComplete ? "" : " in these files"} has it. ` +
+    "So it overrides nothing, and sends beside the others. Write the name of the one to override, or remove overrides.";
+  return [{ code: "NothingToOverride", path: ["spec", "overrides"], message }];
 }
 
 /** The problems of a family whose members all select the GitRepo. */
