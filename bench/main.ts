@@ -13,6 +13,7 @@ import { latency } from "./figures/latency.ts";
 import { growth } from "./figures/growth.ts";
 import { history } from "./figures/history.ts";
 import { monorepo } from "./figures/monorepo.ts";
+import { overrides } from "./figures/overrides.ts";
 import { push } from "./figures/push.ts";
 import { scale } from "./figures/scale.ts";
 import { simulate } from "./figures/simulate.ts";
@@ -45,6 +46,7 @@ const figures: readonly Figure[] = [
   scale,
   doctor,
   growth,
+  overrides,
   start,
   simulate,
 ];
