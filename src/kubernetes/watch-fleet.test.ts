@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { type KubernetesKind, kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { startMs, until, useSimulatedCluster, write } from "../../test/support/kubernetes/simulated-cluster.ts";
 import type { FleetChange } from "../core/fleet/record.ts";
-import type { NotificationChange } from "../core/active-rules/notifications.ts";
+import type { NotificationChange } from "../core/active-rules/change-notifications.ts";
 import type { ReflectorProblem } from "./reflector.ts";
 import { type FleetWatch, watchFleet } from "./watch-fleet.ts";
 

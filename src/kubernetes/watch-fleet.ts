@@ -4,7 +4,7 @@ import { recordKindOf } from "../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind, FleetRecord, RecordChange } from "../core/fleet/record.ts";
 import { project } from "../core/fleet/project.ts";
 import type { NotificationIdentity } from "../core/notification/rule.ts";
-import type { NotificationChange } from "../core/active-rules/notifications.ts";
+import type { NotificationChange } from "../core/active-rules/change-notifications.ts";
 import { readSavedSpec } from "../core/notification/resolving/spec-in-effect.ts";
 import type { Clock } from "../clock/clock.ts";
 import type { KubernetesClient } from "./client.ts";

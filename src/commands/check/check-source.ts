@@ -67,6 +67,7 @@ export function checkSource(source: Source): CheckedSource {
   const suggestions: Finding[] = [];
   const notifications: CheckedNotification[] = [];
   const secrets: string[] = [];
+  const names = new Set<string>();
   for (const document of documents) {
     const placed = { document, lines, text };
     const errors = yamlErrors(document, text).map((it) => yamlFinding(it, { lines, file }));
@@ -75,7 +76,8 @@ export function checkSource(source: Source): CheckedSource {
     secrets.push(...objects.flatMap((it) => secretIn(it.value)));
     for (const found of ours) {
       const checked = checkObject(found, { placed, file });
-      errors.push(...checked.findings, ...repeated(checked.notification, notifications));
+      errors.push(...checked.findings, ...repeated(checked.notification, names));
+      names.add(nameOf(identityOf(checked.notification.parsed)));
       suggestions.push(...newNames(checked.notification));
       notifications.push(checked.notification);
     }
@@ -105,9 +107,9 @@ function newNames({ object, place }: CheckedNotification): readonly Finding[] {
 }
 
 /** Reports a duplicate within one file: the API server keeps only the last. Two files may be for two different clusters. */
-function repeated({ parsed, place }: CheckedNotification, before: readonly CheckedNotification[]): readonly Finding[] {
+function repeated({ parsed, place }: CheckedNotification, before: ReadonlySet<string>): readonly Finding[] {
   const name = nameOf(identityOf(parsed));
-  if (identityOf(parsed).name === "" || !before.some((it) => nameOf(identityOf(it.parsed)) === name)) return [];
+  if (identityOf(parsed).name === "" || !before.has(name)) return [];
   const own = parsed.kind === "valid" ? parsed.notification : null;
   const mayOverride = own !== null && !isClusterWide(own) && !selectsAll(own);
   const hint = mayOverride ? ` If both are overrides, rename one, and write "overrides: ${familyNameOf(own)}" in its spec.` : "";

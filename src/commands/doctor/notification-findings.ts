@@ -1,4 +1,4 @@
-import { problemsOf } from "../../core/active-rules/notification-report.ts";
+import { findingProblems } from "../../core/active-rules/notification-report.ts";
 import { rulesOf } from "../../core/active-rules/notifications.ts";
 import { type RawObject, listOf, nameOf as rawNameOf, numberOf, objectOf } from "../../core/fleet/raw-value.ts";
 import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
@@ -40,9 +40,10 @@ export function notificationFindings({ survey, remedies, objects, mayRun, isComp
   const explained = new Set(found.flatMap(({ code, explains = [] }) => explains.map((key) => `${code} ${key}`)));
   // This notes the conflicts between the rules.
   for (const gitRepo of state.inventory.gitRepos()) rulesOf(state, gitRepo);
+  const findProblems = findingProblems(state);
   const unmatchedOf = findingUnmatched(state);
   const judgedHere = (known: KnownNotification): readonly Said[] => {
-    const { problems, warnings } = problemsOf(state, {
+    const { problems, warnings } = findProblems({
       known,
       unmatched: known.notification === null ? [] : unmatchedOf(known.notification),
     });

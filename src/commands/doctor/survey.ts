@@ -1,4 +1,4 @@
-import { completeNotifications } from "../../core/active-rules/notifications.ts";
+import { completeNotifications } from "../../core/active-rules/change-notifications.ts";
 import { type AppsOn, appsOn } from "../../core/app/apps-on.ts";
 import type { GitRepoView } from "../../core/fleet/inventory.ts";
 import type { BundleDeploymentRecord, GitRepoRecord } from "../../core/fleet/record.ts";

@@ -92,8 +92,6 @@ export function findingProblems(state: CoreState): (reported: Pick<Reported, "kn
   };
 }
 
-export const problemsOf = (state: CoreState, reported: Pick<Reported, "known" | "unmatched">) => findingProblems(state)(reported);
-
 /** The number of invalid Notifications, by what is in effect instead. The keys are labels of a metric, so they must not change. */
 export function countInvalid({ notifications, isSynced }: CoreState): ReadonlyMap<string, number> {
   const known = isSynced ? [...notifications.known.values()] : [];

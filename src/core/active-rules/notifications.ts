@@ -17,8 +17,6 @@ import { lookAhead } from "./preflight/preflight.ts";
 import { findingUnmatched } from "./preflight/unmatched.ts";
 import { makingReports, subjectOf } from "./notification-report.ts";
 
-export { type NotificationChange, completeNotifications } from "./change-notifications.ts";
-
 /** A Notification's status is written at most this often. */
 const reportMs = 10_000;
 const visitOnce = memoize<boolean>();
