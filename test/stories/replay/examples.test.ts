@@ -38,7 +38,16 @@ function faultsOf({ requests, problems }: Played): readonly string[] {
   ];
 }
 
-test.each(examples)("$file:$line works beside the README's install", async ({ text }) => {
+/** The example for somebody else's repository is meant to write nothing. */
+const isExcluding = ({ text }: { text: string }) => text.includes("{ name: pr, suspend: true }");
+
+test("the override for somebody else's repository stops every write to it", async () => {
+  const [example] = examples.filter(isExcluding);
+  const { requests, problems } = await playBesideInstall(example?.text ?? "", "failure");
+  expect([requests, problems]).toEqual([[], []]);
+});
+
+test.each(examples.filter((it) => !isExcluding(it)))("$file:$line works beside the README's install", async ({ text }) => {
   expect(faultsOf(await playBesideInstall(text, "failure"))).toEqual([]);
 });
 
