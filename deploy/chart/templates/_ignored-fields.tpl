@@ -1,6 +1,6 @@
 {{/*
 The notes' lines about fields in the value `notifications` that have no effect, as a JSON list. `all` is
-signalman.notificationsAfterwards. They are warnings, because values that installed with 0.5.0 must still upgrade.
+signalman.notificationsAfterwards. They are warnings, because values that an earlier release accepted must still upgrade.
 */}}
 {{- define "signalman.ignoredFields" -}}
 {{- $specFields := list "overrides" "gitRepos" "helmOps" "destinations" "targets" "targetsFrom" "suspend" "timing" "modified" "maxOffline" -}}

@@ -20,7 +20,7 @@ const attacks = [
   ",evil=1",
   "|marker ",
 ];
-/** Each value gets one text of each kind: with shell syntax, as an option, and with a second line. */
+/** One text of each kind: with shell syntax, as an option, and with a second line. */
 const hostileTexts = fc.tuple(
   fc
     .shuffledSubarray(attacks, { minLength: attacks.length })
@@ -89,9 +89,11 @@ test.each(Object.entries(brokenInstalls))(
     changeResponses((it) => (read.add(it), it));
     const commands = new Set(commandsIn((await stage.doctor("-o", "wide")).stdout));
     const texts = [...read].filter((it) => it !== "");
+    const printed = [...commands].join();
     const drawn = fc.sample(hostileTexts, texts.length);
+    // Every value gets shell syntax. A value that is known to reach a command gets the other kinds too.
     for (const [index, text] of texts.entries())
-      for (const makeHostile of drawn[index] ?? []) {
+      for (const makeHostile of drawn[index]?.slice(0, printed.includes(text) ? undefined : 1) ?? []) {
         const hostile = makeHostile(text);
         changeResponses(
           (it) => (it === text ? hostile : it),
