@@ -42,7 +42,7 @@ function faultsOf({ requests, problems }: Played): readonly string[] {
 const isExcluding = ({ text }: { text: string }) => text.includes("{ name: pr, suspend: true }");
 
 test("the override for somebody else's repository stops every write to it", async () => {
-  const [example] = examples.filter(isExcluding);
+  const example = examples.find(isExcluding);
   const { requests, problems } = await playBesideInstall(example?.text ?? "", "failure");
   expect([requests, problems]).toEqual([[], []]);
 });
