@@ -22,3 +22,12 @@ test("the page of known faults has each fault that a test names, and no other", 
   expect(named.length).toBeGreaterThan(0);
   expect(listed.toSorted()).toEqual(named.toSorted());
 });
+
+test("each known fault is a limit with its reason, or is fixable in a file that exists", () => {
+  const rows = read("docs/reference/known-faults.md").match(/^\| `.*/gm) ?? [];
+  const isClassified = (row: string) => {
+    const [, file] = /\| Fixable: `(\S+)` \|$/.exec(row) ?? [];
+    return file === undefined ? /\| Limit: [^|]+\|$/.test(row) : existsSync(join(root, "src/core", file));
+  };
+  expect(rows.filter((it) => !isClassified(it))).toEqual([]);
+});

@@ -1,6 +1,6 @@
 import type { Kind } from "./kinds.ts";
 
-/** An open fault. known-faults.slow.test.ts has its shortest story, and README.md or the manual describes it. */
+/** An open fault. known-faults.slow.test.ts has its shortest story, and docs/reference/known-faults.md lists it. */
 interface KnownFault {
   readonly kind: Kind;
   readonly finding: RegExp;
