@@ -161,7 +161,12 @@ function withVersion(app: NamedApp, versions: readonly Version[], changes: reado
   const chosen = isOwnNews ? leading : (component ?? (isApps ? leading : undefined));
   const shown = chosen && withOwner(app.name, chosen, versions);
   const before = chosen && moveTo(chosen)?.before;
-  return shown === undefined ? app : { ...app, ...shown, ...(before && { before }) };
+  const keepsVersion = changes.length > 0 && chosen?.kind !== "pin" && !changes.some(movesVersion);
+  return shown === undefined ? app : { ...app, ...shown, ...(before && { before }), ...(keepsVersion && { keepsVersion }) };
+}
+
+function movesVersion(change: BundleChange): boolean {
+  return change.images !== undefined || chartMove(change).length > 0;
 }
 
 /** The chart versions that a change brought. For a bundle of several charts, `before` and `after` are comma-separated lists. */

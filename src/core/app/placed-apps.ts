@@ -62,7 +62,8 @@ export function joinedPlaces(all: readonly NamedPlaces[]): NamedPlaces | undefin
 /** Names an app once for all its sites, with the version that it has on them. `each` is never empty. */
 export function appOnSites(each: readonly AppOnSite[]): NamedApp {
   const [{ app }] = each as [AppOnSite];
-  const { version: _version, before: _before, of: _of, isSetInValues: _isSetInValues, ...bare } = app;
+  const { version: _version, before: _before, of: _of, isSetInValues: _isSetInValues, keepsVersion: _keeps, ...rest } = app;
+  const bare = { ...rest, ...(each.every((it) => it.app.keepsVersion) && { keepsVersion: true as const }) };
   const alike = Map.groupBy(each, (it) => JSON.stringify([it.app.version, it.app.of]));
   const versions = [...alike.values()]
     .map(versionOn)

@@ -2,6 +2,7 @@ import type { AppIdentity } from "../app/apps-on.ts";
 import type { Harm } from "../app/health.ts";
 import { shortHash } from "../fleet/short-hash.ts";
 import type { CommitText } from "../git/relation.ts";
+import { limits } from "../limits.ts";
 import type { PodFault } from "../verdict/rollout.ts";
 import type { AppData } from "../event-schema/app-data.ts";
 import { openRecord } from "../template/open-record.ts";
@@ -34,6 +35,12 @@ export interface AppNews {
   readonly pushes: readonly (CommitText & { readonly commit: string })[];
   /** Set if the failure or the warning came later: the app's content had already run well. */
   readonly isLater?: true | undefined;
+  /** Set with an AppFailed about a further change that is not blamed, because the app had the same error before. */
+  readonly isStillFailing?: true | undefined;
+  /** Set if a commit has ended a failure or a warning: the changes that it reverted, such as `#2`. The list may be empty. */
+  readonly reverted?: readonly string[] | undefined;
+  /** Set if the apps run again what they ran before their problem. "version": the problem came with another version. */
+  readonly restores?: "version" | "content" | undefined;
   /** How bad the failure is. Set if the message reports a failure, or ends a failure. */
   readonly harm?: Harm | undefined;
   /** Set with AppWarning, and with the AppRecovered that takes a warning back. */
@@ -48,6 +55,16 @@ export interface AppNews {
   readonly removal?: (typeof removals)[number] | undefined;
   /** A sentence that explains a message which has no failure. */
   readonly remark?: string | undefined;
+}
+
+/** The explanation for the recovery of several apps together. It claims a former version only if that is true of each. */
+export function joinRecoveries(each: readonly Partial<AppNews>[]): Pick<AppNews, "reverted" | "restores"> {
+  if (each.every((it) => it.reverted === undefined)) return {};
+  const restores = each.every((it) => it.restores === "version") ? "version" : "content";
+  return {
+    reverted: [...new Set(each.flatMap((it) => it.reverted ?? []))].slice(-limits.pullRequestsMax),
+    restores: each.some((it) => it.restores !== undefined) ? restores : undefined,
+  };
 }
 
 /** The fields that templates and CEL read. They are empty for a message that is not about apps. */

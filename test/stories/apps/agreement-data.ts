@@ -104,6 +104,8 @@ export interface Outputs {
   readonly reported: readonly Reported[];
   /** In the order of their arrival. */
   readonly events: readonly LoggedEvent[];
+  /** The pull requests whose authors the chat can mention, and whether it has. Empty without a chat. */
+  readonly mentions: readonly { readonly number: number; readonly isMentioned: boolean }[];
   /** The text of `status` without `-o wide`. */
   readonly statusText: string;
   readonly statusJson: { readonly apps: readonly { readonly name: string; readonly stages: readonly JsonStage[] }[] };

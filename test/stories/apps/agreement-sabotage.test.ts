@@ -68,13 +68,27 @@ test.each<[Question, keyof typeof outputs, RegExp, string]>([
   ["cause", "the comment", ...otherCause],
   ["cause", "the commit status", ...otherCause],
   ["change", "the event", /"number":1/g, '"number":3'],
-  ["change", "the comment", /wiki 1 is deployed to staging/g, "$& and prod"],
+  ["change", "the comment", /wiki [^"]{1,20} is deployed to staging/g, "$& and prod"],
   ["change", "the commit status", /^null$/g, '{"state":"success","description":"wiki deployed to 1/1 clusters"}'],
 ])("sabotage: the law finds another %s in %s", (...[question, output, pattern, replacement]) => {
   const alter: Alter = (value) => JSON.parse(JSON.stringify(value).replaceAll(pattern, replacement)) as typeof value;
   const before = new Set(disagreements(honest));
   const found = disagreements({ ...honest, ...outputs[output](alter) }).filter((it) => !before.has(it));
   expect(found).toContainEqual(expect.stringMatching(`^${question}: [^:]*: ${output} `));
+});
+
+test.each<[string, (it: Outputs) => Partial<Outputs>]>([
+  ["the event lacks #3", (it) => ({ events: it.events.map((one) => ({ ...one, data: { ...one.data, pullRequests: [] } })) })],
+  [
+    "the event cites #3, whose comment does not blame it",
+    (it) => ({
+      reported: it.reported.map((one) => ({ ...one, comment: "### ⚠️ pay has been failing since before this commit" })),
+    }),
+  ],
+  ["the chat does not mention the author of #3", () => ({ mentions: [{ number: 3, isMentioned: false }] })],
+  ["#1: the chat mentions an author whom no failure cites", () => ({ mentions: [{ number: 1, isMentioned: true }] })],
+])("sabotage: the law finds that %s", (finding, alter) => {
+  expect(disagreements({ ...honest, ...alter(honest) })).toContainEqual(expect.stringMatching(`^blame: .*${finding}`));
 });
 
 test("sabotage: the law finds a change behind a failed Job that has heard nothing", async () => {

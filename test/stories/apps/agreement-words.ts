@@ -23,7 +23,12 @@ const verbs = / (?:is|are|was|were|has|have|failed|deployed|crash|crashes|cannot
 
 /** The apps that a sentence is about: `cart 1 → 2`, `wiki (chart 2.2.0)`, `tickets 5 in dev`. No app begins with a capital. */
 export function subjectsOf(sentence: string): readonly Subject[] {
-  const plain = sentence.replaceAll(/[Tt]he removal of |(?:This|A part of this) change of | \(set in values\)/g, "");
+  const plain = sentence
+    .replaceAll(/[Tt]he removal of |(?:This|A part of this) change of |^A change to | \(set in values\)/g, "")
+    .replaceAll(/\(version (\S+)\)/g, "$1")
+    .replace(/^(\S+) is back on (?!its )(\S+ )??([^\s:]+)(?= in | on |:|$)/, (_, name, of, number) =>
+      of === undefined ? `${name} ${number} is back` : `${name} (${of}${number}) is back`,
+    );
   const end = plain.search(verbs);
   if (end === -1 || !/^[a-z\d]/.test(plain)) return [];
   // Neither the clusters after a stage nor a second stage are further apps.

@@ -67,8 +67,8 @@ test("an app keeps its own version after a bump of its sidecar, and after a chan
     expect(said.table("APP", "VERSION")).toEqual(["cart | 1.0", "pay | 1"]);
     expect(said.versions).toEqual({ cart: "1.0", pay: "1" });
   }
-  expect(it.headline(2)).toBe("✅ cart 1.0 is deployed to c1 and c2");
-  expect(await it.stateOn(sha)).toBe("success: cart 1.0 deployed to 2/2 clusters");
+  expect(it.headline(2)).toBe("✅ A change to cart (version 1.0) is deployed to c1 and c2");
+  expect(await it.stateOn(sha)).toBe("success: A change to cart (version 1.0) deployed to 2/2 clusters");
 });
 
 const typo = (name: string) => ({ [`apps/${name}/fleet.yaml`]: "labels2: [\n" });
@@ -163,6 +163,6 @@ test("a fix that fails too is told, although another app's commit comes before i
   await it.merge("Fix", bundles({ "apps/mail": "acme/mail:3.l" }));
   await it.merge("Cart", bundles({ "apps/cart": "acme/cart:2" }), failsMs);
   await it.agreed();
-  expect(it.chat()).toContainEqual(expect.stringMatching(/^❌ mail 1 → 3\.l failed on c1 and c2 · Fix by author2/));
+  expect(it.chat()).toContainEqual(expect.stringMatching(/^❌ mail 1 → 3\.l is still failing on c1 and c2 · Typo by author1$/));
   expect(it.alerts).toHaveLength(1);
 });

@@ -1,11 +1,12 @@
 import { neighbourName } from "../bundles/neighbour.ts";
+import { findMisblamed } from "./agreement-blame.ts";
 import { miscited } from "./agreement-changes.ts";
 import { type Described, type Finding, isSamePlace, type Outputs, type TrueApp } from "./agreement-data.ts";
 import { inComment, inEvents, inStatus } from "./agreement-messages.ts";
 import { hasClusters, hasWord, isAmong, miscaused, repeatsName, statusTable, versionText } from "./agreement-words.ts";
 
 // The law: whenever a story rests, its comment, status, App event, `status` and the board's data agree on each app's name, stage,
-// own version, health and cause, and cite the changes that are its own. The board and the cited changes are held against the simulated
+// own version, health and cause, and cite and blame the same changes. The board and the cited changes are held against the simulated
 // world, and everything else against the board. Nothing here imports the product.
 
 /** Each finding begins with its question: `version: house-apps-cart in prod: status says …`. */
@@ -28,7 +29,7 @@ export function disagreements(outputs: Outputs): readonly string[] {
       [...check(app, outputs, neighbours)].map(([question, text]) => `${question}: ${place}: ${output} ${text}`),
     );
   });
-  return [...new Set([...findings, ...miscited(outputs)])];
+  return [...new Set([...findings, ...miscited(outputs), ...findMisblamed(outputs)])];
 }
 
 function describedOf(truth: TrueApp, { board }: Outputs): Described | undefined {

@@ -44,7 +44,7 @@ describe("Fleet 0.16 writes no Bundle beside a folder that it cannot read", () =
     for (const cluster of ["c1", "c2"]) it.setHealthy("pay", cluster, false);
     await it.merge("Pay", { "apps/pay/odd.yaml": "kind: Nothing\n" }, failsMs);
     await it.merge("Repair", readable("cart"), failsMs);
-    expect(it.chat()).toContain("❌ pay 1 failed on c1 and c2 · Pay by author2 <@U2>");
+    expect(it.chat()).toContain("❌ A change to pay failed on c1 and c2 · Pay by author2 <@U2>");
   });
 
   test("a change of another fleet.yaml is not blamed, also if the one at fault is older than the install", async () => {

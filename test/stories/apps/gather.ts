@@ -5,6 +5,7 @@ import { viewAt } from "../../../src/commands/board/view-at.ts";
 import { appsOf } from "../../../src/core/history/questions/apps.ts";
 import { nothingPresent } from "../../../src/core/history/questions/present.ts";
 import type { Estate, EstateGitRepo } from "../bundles/estate.ts";
+import type { OnCall } from "./on-call.ts";
 import type { LoggedEvent, Outputs, Place, Reported, Trouble, TrueApp } from "./agreement-data.ts";
 
 /** At this width `status` shows the own version alone, and cuts no name. */
@@ -18,12 +19,20 @@ export async function gather(estate: Estate, events: readonly object[] = loggedI
     truths: places.flatMap((it) => truthsIn(it, estate)),
     reported: (await Promise.all(places.map((it) => reportedIn(it, estate)))).flat(),
     events,
+    mentions: mentionsIn(estate),
     statusText: estate.status({ view: { width } }).text(),
     statusJson: estate.status().json(),
     board: board.kind === "board" ? board.apps : [],
   };
   // The page gets its view as JSON too.
   return JSON.parse(JSON.stringify(outputs)) as Outputs;
+}
+
+/** The chat of `startOnCall` has the ids U1 to U3 for the authors of the first three pull requests. */
+function mentionsIn({ posts, merges }: Estate & Partial<Pick<OnCall, "posts">>): Outputs["mentions"] {
+  const chat = JSON.stringify(posts?.filter((it) => it.path === "/slack") ?? []);
+  const known = posts === undefined ? [] : merges.slice(0, 3);
+  return known.map(({ number }, index) => ({ number, isMentioned: chat.includes(`<@U${index + 1}>`) }));
 }
 
 function loggedIn({ stage }: Estate): readonly object[] {

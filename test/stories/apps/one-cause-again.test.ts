@@ -17,7 +17,7 @@ describe.each([...divisions, "a GitRepo for each cluster"] as const)("with %s", 
     for (const tag of ["3.l", "4.l", "5.l"]) {
       await it.merge("Still broken", raised(four, tag), failsMs);
       expect([it.headlines(), it.calls()]).toEqual([
-        [`❌ cart 1 → ${tag}, mail 1 → ${tag}, pay 1 → ${tag} and 1 more failed in dev and prod`],
+        [`❌ cart 1 → ${tag}, mail 1 → ${tag}, pay 1 → ${tag} and 1 more are still failing in dev and prod`],
         ["open cart mail pay shop"],
       ]);
     }
@@ -27,7 +27,7 @@ describe.each([...divisions, "a GitRepo for each cluster"] as const)("with %s", 
     await using it = await startBroken();
     it.fleet.setClusterOnline("c2", false);
     await it.merge("Still broken", raised(["pay"], "3.l"), failsMs);
-    expect(it.headlines()).toEqual(["❌ pay 1 → 3.l failed in dev"]);
+    expect(it.headlines()).toEqual(["❌ pay 1 → 3.l is still failing in dev"]);
   });
 });
 

@@ -26,11 +26,14 @@ describe("whose change it is", () => {
     await using it = await startStory({ files, hasStages: true });
     await it.merge("Staging", { "apps/cart/staging.yaml": "size: 2\n" }, 0);
     await it.merge("Prod", { "apps/cart/prod.yaml": "size: 3\n" }, deploysMs);
-    expect([it.headline(1), it.headline(2)]).toEqual(["✅ cart 1 is deployed to staging", "✅ cart 1 is deployed to prod"]);
+    expect([it.headline(1), it.headline(2)]).toEqual([
+      "✅ A change to cart (version 1) is deployed to staging",
+      "✅ A change to cart (version 1) is deployed to prod",
+    ]);
     expect(it.chat()).toMatchInlineSnapshot(`
       [
-        "✅ cart 1 is deployed to prod · Prod by author2",
-        "✅ cart 1 is deployed to staging · Staging by author1",
+        "✅ A change to cart (version 1) is deployed to prod · Prod by author2",
+        "✅ A change to cart (version 1) is deployed to staging · Staging by author1",
       ]
     `);
     await it.agreed();
@@ -52,8 +55,8 @@ describe("whose change it is", () => {
     expect(it.headline(1)).toMatchInlineSnapshot(`"✅ cart 1 is deployed (in one rollout with #2)"`);
     expect(it.chat()).toMatchInlineSnapshot(`
       [
-        "✅ cart 1 is deployed to prod · These changes came in one rollout, and some may have changed nothing here · Blue by author1 · Green by author2",
-        "✅ cart 1 is deployed to staging · These changes came in one rollout, and some may have changed nothing here · Blue by author1 · Green by author2",
+        "✅ A change to cart (version 1) is deployed to prod · These changes came in one rollout, and some may have changed nothing here · Blue by author1 · Green by author2",
+        "✅ A change to cart (version 1) is deployed to staging · These changes came in one rollout, and some may have changed nothing here · Blue by author1 · Green by author2",
       ]
     `);
   });
@@ -162,13 +165,13 @@ describe("while a change waits", () => {
           : it.pass(50_000));
       const cause = "the cluster has not picked the change up";
       expect(await it.toldTo(1)).toEqual([
-        expect.stringMatching(/^⏳ cart.* is not yet deployed to prod$/),
+        expect.stringMatching(/^⏳ A change to cart is not yet deployed to prod$/),
         expect.stringContaining(cause),
       ]);
       expect(it.comment(1)).toContain(cause);
       it.stage.fleet.setClusterOnline("c2", true);
       await it.pass(deploysMs);
-      expect(it.headline(1)).toMatch(/^✅ cart.* is deployed to prod$/);
+      expect(it.headline(1)).toMatch(/^✅ A change to cart .* is deployed to prod$/);
     },
   );
 });

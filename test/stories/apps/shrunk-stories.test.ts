@@ -37,7 +37,10 @@ test("a change for staging that was held up keeps no failure in prod", async () 
   const { sha, headSha } = await it.merge("Staging", forStaging);
   await it.merge("Repair", readable, deploysMs);
   for (const commit of [sha, headSha])
-    expect((await it.stateOn(commit)).split(",").sort()).toEqual(["success: No changes", "success: wiki 1 is deployed to c1"]);
+    expect((await it.stateOn(commit)).split(",").sort()).toEqual([
+      "success: No changes",
+      "success: A change to wiki (version 1) is deployed to c1",
+    ]);
 });
 
 test("a change that was held up, and undoes another one, still has the name of its app", async () => {

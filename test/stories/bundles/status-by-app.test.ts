@@ -114,7 +114,7 @@ test("a change of staging's values is no change for prod", async () => {
   const shown = [...(await it.host.statuses(sha))].map(([context, { description }]) => `${context}: ${description}`);
   expect(shown.toSorted()).toEqual([
     "fleet/fleet-default/house (prod): No changes",
-    "fleet/fleet-default/house (staging): cart 1.1.0 is deployed to c1",
+    "fleet/fleet-default/house (staging): A change to cart (version 1.1.0) is deployed to c1",
   ]);
 });
 

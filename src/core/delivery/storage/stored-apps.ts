@@ -22,6 +22,7 @@ const storedApp = z.object({
   failure: z
     .object({
       stamp: text,
+      versions: text.optional(),
       cause: text,
       harm: z.enum(harms).optional(),
       clusters: texts.optional(),
@@ -34,7 +35,7 @@ const storedApp = z.object({
     .transform(({ isUnheard, ...failure }) => ({ ...failure, ...(isUnheard && { isUnreported: isUnheard }) }))
     .optional(),
   underWay: z.object({ stamp: text, cause: text }).optional(),
-  warning: z.object({ stamp: text, fault: z.enum(podFaults) }).optional(),
+  warning: z.object({ stamp: text, versions: text.optional(), fault: z.enum(podFaults) }).optional(),
   isReduced: z.literal(true).optional(),
   isGone: z.literal(true).optional(),
 } satisfies Shape<ToldApp>);

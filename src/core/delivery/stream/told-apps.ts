@@ -34,7 +34,7 @@ export interface ToldApp {
   /** Set while the last message says that the content `stamp` is on its way. `cause` is "" until a message explains the delay. */
   readonly underWay?: { readonly stamp: string; readonly cause: string } | undefined;
   /** Set after a warning about the Pods of the content `stamp`, until the app has an outcome or has stopped crashing. */
-  readonly warning?: { readonly stamp: string; readonly fault: PodFault } | undefined;
+  readonly warning?: (Pick<ToldFailure, "stamp" | "versions"> & { readonly fault: PodFault }) | undefined;
   /** Set after a warning that the app lacks some of its Pods, until it has them all again or has an outcome. */
   readonly isReduced?: true | undefined;
   /** Set once the app is removed. Such a record exists only to override older records of the app in other streams. */
@@ -47,6 +47,8 @@ export interface ToldFailure extends Omit<Alert, "harm">, Extent {
   readonly harm?: Alert["harm"] | undefined;
   /** Identifies the content that fails; "" while Fleet has not shown it. */
   readonly stamp: string;
+  /** A hash of the versions that fail. Absent in a record of an earlier release. */
+  readonly versions?: string | undefined;
   /** A key that is equal for all apps that fail for the same reason. */
   readonly cause: string;
   /** Set if the receiver has two alerts open: one for an edit, and one for the outage that followed it. */

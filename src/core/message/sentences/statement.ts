@@ -1,5 +1,7 @@
 import { type VerdictKind, verdictWords } from "./verdict-words.ts";
-import { appText, enumerated, shortText } from "./app-words.ts";
+import { appText, enumerated, shortText, versionText, withoutVersion } from "./app-words.ts";
+import { valuesRemark } from "../../fleet/values-remark.ts";
+import { withShortSha } from "../../text/short-version.ts";
 import { capitalised } from "../../text/letter-case.ts";
 import type { NamedApp } from "../../verdict/bundles/named-apps.ts";
 
@@ -61,11 +63,36 @@ function clausesOf(statement: Statement): readonly Statement[] {
   return clauses.filter((it) => it.apps.length > 0);
 }
 
-function clauseText({ prefix = "", apps, more, kind, places, isOnClusters }: Statement): string {
+/** The verdicts that are about a change. The others, such as "crashes", are about what runs, whichever version that is. */
+const changeKinds: ReadonlySet<VerdictKind> = new Set(["deployed", "deployedEarlier", "underWay", "waiting", "failed", "heldUp"]);
+
+function clauseText(statement: Statement): string {
+  const { apps, more, kind, places, isOnClusters } = statement;
   const { one = "", many = "", preposition = "in" } = verdictWords[kind].verb ?? {};
-  const listed = prefix + enumerated(apps.map(appText), more);
+  const where =
+    places.length > 0 && `${isOnClusters && preposition === "in" ? "on" : preposition} ${enumerated(places.map(shortText))}`;
+  const [only] = apps.length + more === 1 ? apps : [];
+  if (kind === "backOnVersion" && only?.version !== undefined)
+    return [appText(withoutVersion(only)), "is back on", withShortSha(versionText(only)) + valuesRemark(only), where]
+      .filter(Boolean)
+      .join(" ");
+  const { text, isPlural } = writeSubject(statement);
+  return [text, isPlural ? many : one, where].filter(Boolean).join(" ");
+}
+
+/**
+ * `cart 1.2 and pay 3.0`. A change that leaves the version alone is `A change to cart`, because "cart 1.1 failed" would name the
+ * healthy release. Only a success adds the version that runs: `A change to cart (version 1.1)`.
+ */
+export function writeSubject({ prefix = "", apps, more, kind }: Pick<Statement, "prefix" | "apps" | "more" | "kind">) {
+  const isOfChange = (app: NamedApp) => app.keepsVersion === true && (changeKinds.has(kind) || prefix !== "");
+  const start = prefix || (more === 0 && apps.length > 0 && apps.every(isOfChange) ? "A change to " : "");
+  const shown = apps.map((app) => {
+    if (kind === "backOnVersion") return withoutVersion(app);
+    if (!isOfChange(app)) return app;
+    return kind === "deployed" && app.version !== undefined ? { ...app, of: app.of ?? "version" } : withoutVersion(app);
+  });
+  const listed = start + enumerated(shown.map(appText), more);
   // An app's name keeps its small first letter.
-  const subject = apps[0]?.isRemoved === true ? capitalised(listed) : listed;
-  const where = `${isOnClusters && preposition === "in" ? "on" : preposition} ${enumerated(places.map(shortText))}`;
-  return [subject, prefix === "" && apps.length + more > 1 ? many : one, places.length > 0 && where].filter(Boolean).join(" ");
+  return { text: apps[0]?.isRemoved === true ? capitalised(listed) : listed, isPlural: start === "" && apps.length + more > 1 };
 }

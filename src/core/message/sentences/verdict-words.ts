@@ -43,6 +43,7 @@ export const verdictWords = {
 
   // It has failed.
   failed: words("❌", "Failed", ["failed", "failed", "in"]),
+  stillFailing: words("❌", "Still failing", ["is still failing", "are still failing", "in"]),
   degraded: words("❌", "No longer healthy", ["is no longer healthy", "are no longer healthy", "in"]),
   edited: words("⚠️", "Changed outside git", ["was changed outside git", "were changed outside git", "in"]),
 
@@ -57,6 +58,7 @@ export const verdictWords = {
 
   // A failure has ended.
   recovered: words("✅", "Recovered", ["has stopped failing", "have stopped failing", "in"]),
+  backOnVersion: words("✅", "Recovered", ["is back on its previous version", "are back on their previous versions", "in"]),
   recoveredButEdited: words("⚠️", "Recovered", ["has stopped failing", "have stopped failing", "in"]),
   crashEnded: words("✅", "Recovered", ["has stopped crashing", "have stopped crashing", "in"]),
   restored: words("✅", "Recovered", ["has all its Pods again", "have all their Pods again", "in"]),

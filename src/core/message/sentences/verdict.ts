@@ -72,9 +72,9 @@ function verdictOfEvent(message: Message): AppVerdict | undefined {
     case "GitRepoReady":
       return { ...success, kind: successIn(message) };
     case "AppDeployed":
-      return { ...success, kind: "deployed" };
+      return withReverts(message.appNews?.restores ? recoveryIn(message) : { ...success, kind: "deployed" }, message);
     case "AppRecovered":
-      return { count: ready === total ? total : 0, cause: remark, ...recoveryIn(message) };
+      return withReverts(recoveryIn(message), message);
     case "AppWarning":
       return { kind: warningIn(message), count: total - ready, cause: podCauseIn(rollout) };
     case "AppRemoved":
@@ -91,6 +91,16 @@ function failureEndText({ endsFailure, appNews }: Message): string {
   return appNews?.removal === "unreported" ? "; its alert is closed" : "; the failure is over";
 }
 
+/** Appends `: #2 was reverted`. */
+function withReverts(verdict: AppVerdict, { appNews }: Message): AppVerdict {
+  const reverted = appNews?.reverted ?? [];
+  if (reverted.length === 0) return verdict;
+  return {
+    ...verdict,
+    rest: `${verdict.rest ?? ""}: ${enumerated(reverted)} ${reverted.length === 1 ? "was" : "were"} reverted`,
+  };
+}
+
 function remarkIn({ appNews }: Message): Sentence | undefined {
   return appNews?.remark === undefined ? undefined : { opening: appNews.remark };
 }
@@ -99,13 +109,19 @@ function removalIn(message: Message): AppVerdict {
   return { kind: message.appNews?.removal ?? "unreported", count: 0, rest: failureEndText(message) };
 }
 
-function recoveryIn({ appNews }: Message): Omit<AppVerdict, "count"> & { readonly count?: 0 } {
+function recoveryIn(message: Message): AppVerdict {
+  const { ready, total } = countsOf(message);
+  return { count: ready === total ? total : 0, cause: remarkIn(message), ...kindOfRecovery(message) };
+}
+
+function kindOfRecovery({ appNews }: Message): Omit<AppVerdict, "count"> & { readonly count?: 0 } {
   // The end of a failure of the whole GitRepo says nothing about the health of any app.
   if (appNews?.listed[0]?.bundle === wholeGitRepo)
     return { kind: "unblocked", prefix: `${verdictWords.unblocked.label} of `, count: 0 };
   // The edit may have scaled the app to 0, so the text does not say that it runs.
   if (appNews?.isStillEdited === true) return { kind: "recoveredButEdited", rest: ", but still differs from git" };
   if (appNews?.isReduced === true) return { kind: "restored" };
+  if (appNews?.restores === "version") return { kind: "backOnVersion" };
   return { kind: appNews?.podFault === undefined ? "recovered" : "crashEnded" };
 }
 
@@ -144,6 +160,7 @@ function troubleIn(message: Message): AppVerdict {
   // The apps may all be running, unless the Job has uninstalled some.
   if (message.appNews?.harm === "blocked" && rollout.failure?.uninstalled === undefined)
     return { kind: "blocked", prefix: `${verdictWords.blocked.label} of `, count, cause, rest: blockedText(message) };
+  if (message.appNews?.isStillFailing === true) return { kind: "stillFailing", count, cause };
   if (isLaterTrouble(message)) return { kind: "degraded", count, cause };
   if (failedCommit(message) !== undefined) return { kind: "failed", count, cause };
   return { kind: "failing", count, cause: withoutBlame(message, cause, naming.terms) };
@@ -238,6 +255,8 @@ function wholeStatementOf(message: Message, said: AppVerdict & AppsInStage): str
   const isBack = (it: NamedApp) => message.event.endsWith("RolledBack") && it.before === undefined;
   const shown = apps.map((it) => {
     if (isBack(it)) return withoutVersion({ ...it, isRemoved: undefined });
+    // The version that runs again is not the one that failed.
+    if (kind === "recovered" && message.appNews?.restores !== undefined) return withoutVersion(it);
     return isLaterTrouble(message) ? withoutFormerVersion(it) : it;
   });
   return statementText({

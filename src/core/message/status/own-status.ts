@@ -21,9 +21,9 @@ import { heldUpSentence, namesText, sharedWithText } from "../pull-request-view.
 import { type Sentence, causeIn, plainSentence, sentenceAbout, waitSentenceOf } from "../sentences/sentence.ts";
 import { type CommitState, commitState, leftStatus, lostLinesStatus } from "./status-description.ts";
 import { capitalised, lowered } from "../../text/letter-case.ts";
-import { verdictWords } from "../sentences/verdict-words.ts";
+import { type VerdictKind, verdictWords } from "../sentences/verdict-words.ts";
 import { unseen } from "../sentences/cause-text.ts";
-import { statementText } from "../sentences/statement.ts";
+import { statementText, writeSubject } from "../sentences/statement.ts";
 // The texts of a status that is about the apps of one landing. They follow the landing's entry in the ledger, as a comment does.
 
 /** What an entry's status needs to know about the current rollout. */
@@ -97,9 +97,10 @@ interface Room {
 
 function deployedText(entry: Entry, { commit, where, max }: Room): string {
   const { label, verb } = verdictWords.deployed;
-  const deployed = successPlacesText(entry) === "" ? lowered(label) : verb?.[isPlural(entry) ? "many" : "one"];
-  const end = ` ${deployed} to ${where}`;
-  return (appsText(entry, { commit, max: max - lengthOf(end) }) + end).trimStart();
+  const endOf = (isPlural: boolean) =>
+    ` ${successPlacesText(entry) === "" ? lowered(label) : verb?.[isPlural ? "many" : "one"]} to ${where}`;
+  const { text, isPlural } = fitSubject(entry, { commit, max: max - lengthOf(endOf(hasSeveralApps(entry))), kind: "deployed" });
+  return (text + endOf(isPlural)).trimStart();
 }
 
 /** `wiki 2.2.0 is deployed to prod, and kiosk is removed there`. To fit, it loses its versions, and then all but two names. */
@@ -121,7 +122,7 @@ function withRemovalText(apps: NamedApps, { commit, where, max }: Room): string 
 const appsBeforeCauseMax = 45;
 
 function pendingSentence(entry: Entry, { verdict, isCurrent }: Surroundings): Sentence {
-  const apps = appsText(entry, { commit: entry.commit, max: appsBeforeCauseMax });
+  const { text: apps, isPlural } = fitSubject(entry, { commit: entry.commit, max: appsBeforeCauseMax, kind: "underWay" });
   // The status of an earlier commit has no current counts, because each new count would cost one write for each such commit.
   const { wait } = entry.state;
   const later = wait
@@ -132,11 +133,11 @@ function pendingSentence(entry: Entry, { verdict, isCurrent }: Surroundings): Se
   const { opening, names = [], cause } = sentenceAbout(sentence, entry.details.apps);
   if (opening !== "") return { ...sentence, cause, opening: apps === "" ? opening : `${apps}: ${lowered(opening)}` };
   const { one, many } = verdictWords.underWay.verb ?? {};
-  const verb = isPlural(entry) ? many : one;
+  const verb = isPlural ? many : one;
   return { opening: `${apps || "The GitRepo"} ${verb} to ${listNames(names, 0)}`, cause: cause && unseen(cause) };
 }
 
-function isPlural({ details: { apps } }: Entry): boolean {
+function hasSeveralApps({ details: { apps } }: Entry): boolean {
   return (apps?.listed.length ?? 0) + (apps?.more ?? 0) > 1;
 }
 
@@ -147,12 +148,13 @@ function troubleSentence(entry: Entry, { verdict }: Surroundings): Sentence {
   const found = failure === null ? { opening: "", cause: causeIn(entry.details.cause?.text) } : failureSentence(verdict);
   const shared = sharedWithText(namesText(sharedWith));
   if (failure !== null && !applied && word === "failed") return { ...found, opening: found.opening + shared };
-  const apps = appsText(entry, { commit, max: appsBeforeCauseMax }) || "The GitRepo";
-  const sentence = sentenceAbout(found, withBundle(entry));
-  if (word === "heldUp")
-    return { ...sentence, opening: `${apps} ${entry.details.apps?.listed[1] ? "were" : "was"} failing before this commit` };
   const isDrift = failure?.isOnlyModified === true && entry.ran !== undefined;
-  const verb = verdictWords[isDrift ? "edited" : "failed"].verb?.[isPlural(entry) ? "many" : "one"];
+  const kind = word === "heldUp" ? "failingSince" : isDrift ? "edited" : "failed";
+  const { text, isPlural } = fitSubject(entry, { commit, max: appsBeforeCauseMax, kind });
+  const apps = text || "The GitRepo";
+  const sentence = sentenceAbout(found, withBundle(entry));
+  if (word === "heldUp") return { ...sentence, opening: `${apps} ${isPlural ? "were" : "was"} failing before this commit` };
+  const verb = verdictWords[kind].verb?.[isPlural ? "many" : "one"];
   const placed = withFailurePlace(sentence, entry, clusters);
   return { ...placed, opening: `${apps} ${verb}${placed.opening}${shared}` };
 }
@@ -171,20 +173,26 @@ function withBundle({ details: { apps }, bundles = [] }: Entry): NamedApps | und
   return apps && bundles.length === 1 ? { ...apps, listed: apps.listed.map((it) => ({ bundle: bundles[0], ...it })) } : apps;
 }
 
+interface Subject {
+  readonly text: string;
+  readonly isPlural: boolean;
+}
+
 /** `cart 1.2.0 and pay`; "" if the apps are not known. Versions are shown only if they belong to `commit` and fit into `max`. */
-function appsText({ details: { apps } }: Entry, { commit, max }: { readonly commit: string; readonly max: number }): string {
-  if (apps === undefined) return "";
+function fitSubject(
+  { details: { apps } }: Entry,
+  { commit, max, kind }: Omit<Room, "where"> & { readonly kind: VerdictKind },
+): Subject {
+  if (apps === undefined) return { text: "", isPlural: false };
   const [{ listed }, { more = 0 }] = [withOwnPlaces(apps), apps];
-  const names = listed.map((it) => appText(withoutVersion(it)));
-  const versions = apps.commit === commit ? listed.map((it) => appText(withoutFormerVersion(it))) : names;
-  const everyName = more === 0 && names.length > limits.namesInDescriptionMax + 1 ? [names.join(", ")] : [];
+  const names = listed.map(withoutVersion);
+  const versioned = apps.commit === commit ? [listed.map(withoutFormerVersion), listed.map(withShortVersion)] : [];
+  const hasMany = more === 0 && names.length > limits.namesInDescriptionMax + 1;
+  const shortest = writeSubject({ kind, apps: names.slice(0, 1), more: more + names.length - 1 });
   const forms = [
-    ...everyName,
-    enumerated(versions, more),
-    enumerated(apps.commit === commit ? listed.map((it) => appText(withShortVersion(it))) : names, more),
-    enumerated(names, more),
-    enumerated(names.slice(0, 1), more + names.length - 1),
+    ...(hasMany ? [{ text: names.map(appText).join(", "), isPlural: true }] : []),
+    ...[...versioned, names].map((it) => writeSubject({ kind, apps: it, more })),
+    shortest,
   ];
-  const text = forms.find((it) => lengthOf(it) <= max) ?? cut(forms.at(-1) ?? "", Math.max(max, 20));
-  return listed[0]?.isRemoved === true ? capitalised(text) : text;
+  return forms.find((it) => lengthOf(it.text) <= max) ?? { ...shortest, text: cut(shortest.text, Math.max(max, 20)) };
 }

@@ -1,12 +1,13 @@
 import { type Alert, dueAlert } from "../../app/alert.ts";
+import { findCulprits } from "../../app/changes.ts";
 import type { Failed } from "../../app/health.ts";
 import type { ToldFailure } from "../../delivery/stream/told-apps.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
-import { likeliestOf, narrowed } from "../../pull-requests/ledger.ts";
-import type { Rollout } from "../../verdict/rollout.ts";
+import type { TargetBundle } from "../../verdict/rollout.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
 import { unsettledIn } from "./app-records.ts";
-import { type ComparedApp, changeTo, differenceSince, stampOf } from "./compared-app.ts";
+import { type ComparedApp, changeTo, differenceSince, hashVersions, stampOf } from "./compared-app.ts";
+import { explainRecovery } from "./recovery.ts";
 import { isWellOnOwnClusters, ownOkMs } from "../../pull-requests/own-clusters.ts";
 import { extentOf, isWorse, shrunkExtent } from "../../app/extent.ts";
 
@@ -15,7 +16,7 @@ import { extentOf, isWorse, shrunkExtent } from "../../app/extent.ts";
  *
  * - open: AppFailed. Its `harm` lets a pager leave edits out.
  * - escalate: AppFailed under a key of its own, so that the alert of the edit does not hide the outage (alert-keys.ts).
- * - keep: AppFailed again if a change of the app has failed too, or if the failure is worse (app/extent.ts). Otherwise nothing.
+ * - keep: AppFailed again if a further change has failed, if a new version still fails, or if the failure is worse (app/extent.ts). Otherwise nothing.
  * - ease: the outage ends. The edit that is left opens its alert in the next pass.
  * - end: the app was seen healthy. If it has new content, its success ends the alert; otherwise AppRecovered does.
  */
@@ -53,7 +54,7 @@ export function changeOfAlert(compared: ComparedApp, { step, due }: AlertStep, p
   if (step === "end" || step === "ease") return recoveryOf(compared, step, pass);
   // An alert stays open while Fleet does not show its failure, as during the rollout of a fix. No message is due then.
   if (due === undefined || health.kind !== "failed" || health.harm !== due.harm) return undefined;
-  const isRepeated = hasFailedAgain(compared, health) && changesBesideFailure(compared, pass).length === 0;
+  const isRepeated = hasFailedAgain(compared, health, pass) && changesBesideFailure(compared, pass).length === 0;
   if (step === "keep" && !isRepeated && !isWorse(compared.told?.failure ?? {}, failingIn(compared, due, pass))) return undefined;
   const change = failureOf(compared, { health, due }, pass);
   if (step !== "keep" || isRepeated) return change;
@@ -70,7 +71,7 @@ function failingIn({ bundle }: ComparedApp, due: Alert, { appRecords, alarm }: A
 
 function recoveryOf(compared: ComparedApp, step: "end" | "ease", pass: AppPass): AppChange {
   const { bundle } = compared;
-  const change = changeTo("AppRecovered", compared, pass);
+  const change = explainRecovery(changeTo("AppRecovered", compared, pass), compared, pass);
   const after = { ...change.after, failure: undefined };
   if (step === "ease") {
     // Nothing in Fleet may change soon, so the next pass is asked for here.
@@ -92,11 +93,16 @@ export function mayFailAgain(compared: ComparedApp): boolean {
   return health.kind === "deploying" && bundle.trouble !== undefined && hasOtherContent(compared);
 }
 
-function hasFailedAgain(compared: ComparedApp, { verdict }: Failed): boolean {
-  const { standingSinceMs, hasOpenChange } = verdict.failure ?? {};
-  // The verdict knows only the change of Fleet's commit. The app's own change may have come with an earlier one.
-  const isOfChange = standingSinceMs === undefined || hasOpenChange === true || compared.bundle.changedBy !== "";
-  return isOfChange && hasOtherContent(compared);
+/** A change that leaves both the version and the error as they were is no update: its comment says that the failure is older. */
+function hasFailedAgain(compared: ComparedApp, health: Failed, pass: AppPass): boolean {
+  const { bundle, told } = compared;
+  const hasOtherVersion = () => bundle.changedBy !== "" && told?.failure?.versions !== hashVersions(bundle, pass);
+  return hasOtherContent(compared) && (isCausedByLastChange(bundle, health) || hasOtherVersion());
+}
+
+/** The app's last change may have come with an earlier commit than Fleet's. */
+function isCausedByLastChange({ changedBy }: TargetBundle, { verdict: { failure } }: Failed): boolean {
+  return failure?.standingSinceMs === undefined || failure.causeCommit === changedBy;
 }
 
 /** The app's landings of this rollout, if they have only touched clusters on which the app is well; otherwise none. */
@@ -111,26 +117,21 @@ export function failureOf(compared: ComparedApp, { health, due }: { health: Fail
   const [change, isAgain] = [changeTo("AppFailed", compared, pass), hasOtherContent(compared)];
   // Fleet shows no content while its Job fails. Without a stamp, the next change would be taken for the content that has failed.
   const stamp = stampOf(bundle) || (told?.ran?.revision === bundle.facts.revision ? stampOf({ facts: told.ran }) : "");
-  const failure = { ...due, stamp, cause: change.cause, ...extentOf(failingIn(compared, due, pass), verdict) };
-  // If the trouble began before the newest change, an earlier change is blamed.
-  const earlier = isAgain ? [] : pass.entriesOf(bundle.facts.name).filter((it) => it.cameWith === verdict.failure?.causeCommit);
-  const suspects = earlier.length > 0 ? earlier : narrowed(change.entries, (it) => !isWellOnOwnClusters(it, bundle));
+  const versions = hashVersions(bundle, pass);
+  const failure = { ...due, stamp, versions, cause: change.cause, ...extentOf(failingIn(compared, due, pass), verdict) };
+  const isLater = !isNew && !isAgain;
+  const isStillFailing = isAgain && !isCausedByLastChange(bundle, health);
+  const changes = pass.entriesOf(bundle.facts.name);
   return {
     ...change,
     after: { ...change.after, failure, underWay: undefined, warning: undefined, isReduced: undefined },
-    entries: isNew || isAgain ? likeliestOf(suspects) : blamedEntries(compared, verdict, pass),
+    // A person's edit is no change's fault.
+    entries: isLater && verdict.failure?.isOnlyModified === true ? [] : findCulprits(changes, bundle),
+    // Fleet's commit stands in only for changes that the git host has not listed.
+    changedBy: isStillFailing || changes.some((it) => it.commit === change.changedBy) ? "" : change.changedBy,
     verdict,
-    details: isNew || isAgain ? {} : { isLater: true },
+    details: { ...(isLater && { isLater }), ...(isStillFailing && { isStillFailing }) },
   };
-}
-
-/**
- * The app's last change, if the ledger blames it for trouble that came soon after its success. A person's edit is no change's
- * fault.
- */
-function blamedEntries({ bundle }: ComparedApp, { failure }: Rollout, { entriesOf }: AppPass): readonly Entry[] {
-  if (failure?.isOnlyModified === true) return [];
-  return likeliestOf(entriesOf(bundle.facts.name)).filter((it) => it.state.word === "failed");
 }
 
 /** The record of an alert that stays open, brought up to date without a message. */

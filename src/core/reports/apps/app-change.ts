@@ -10,15 +10,8 @@ import { readStamp } from "../../verdict/bundles/stamp.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
 import { alertStepOf, changeOfAlert, mayFailAgain, refreshedFailure } from "./alert-change.ts";
 import { type AppChange, type AppPass, placeOf, recordOf } from "./app-pass.ts";
-import {
-  type ComparedApp,
-  changeTo,
-  differenceSince,
-  hasNewContent,
-  isOnlyForced,
-  stampOf,
-  comparedAppOf,
-} from "./compared-app.ts";
+import { type ComparedApp, changeTo, hasNewContent, isOnlyForced, stampOf, comparedAppOf } from "./compared-app.ts";
+import { explainRecovery, isProblemReplaced } from "./recovery.ts";
 import { changeOfCapacity, endOfWarning, mayWarn, warningOfApp } from "./warning-change.ts";
 import { areAlikeFacts } from "../../verdict/bundles/parts.ts";
 import { isReduced } from "../../app/health.ts";
@@ -33,6 +26,7 @@ import { isReduced } from "../../app/health.ts";
  * | a workload goes down beside something lesser     | AppFailed again                         | alert-change.ts: keep           |
  * | the rollout of a fix hides a failure             | nothing; its alert stays open           | app/alert.ts                    |
  * | a failing app is healthy again, or only edited   | its alert ends                          | alert-change.ts: end, ease      |
+ * | a revert brings back the content that ran        | AppRecovered, also after a warning      | recovery.ts                     |
  * | an app of a shared alert recovers, then fails    | an alert of its own                     | `isStillExpected` there         |
  * | Pods show a fault before the grace period ends   | AppWarning, once                        | warning-change.ts               |
  * | an app lacks Pods for long, and half still serve | AppWarning, once                        | `changeOfCapacity` there        |
@@ -64,7 +58,7 @@ export function expectedOfApp(bundle: TargetBundle, pass: AppPass): readonly App
   const isTroubled = isNew ? bundle.trouble !== undefined : hasSymptom;
   const likely: readonly (readonly [AppEvent, boolean])[] = [
     [deployedEvent(pass), isNew && !isTroubled],
-    ["AppRecovered", told?.failure !== undefined],
+    ["AppRecovered", told?.failure !== undefined || (!isNew && isProblemReplaced(compared, pass))],
     ["AppFailed", told?.failure === undefined ? isTroubled : mayFailAgain(compared)],
     ["AppWarning", (hasSymptom || isReduced(bundle)) && mayWarn(compared, pass)],
   ];
@@ -110,7 +104,7 @@ export function refreshedRecord(bundle: TargetBundle, pass: AppPass): ToldApp | 
     (phase === "ready" && !hasNewContent(bundle, ran)) ||
     (ran?.revision === facts.revision && ran.digest === undefined) ||
     (facts.digest !== undefined && isOnlyForced({ bundle, told }, pass));
-  const isAtRest = isCurrent && phase === "ready" && failure === undefined && underWay === undefined;
+  const isAtRest = isCurrent && phase === "ready" && (failure ?? underWay ?? warning) === undefined;
   const fields = {
     ...(isCurrent && { ...placeOf({ bundle, pass }), ran: facts }),
     ...(isAtRest && { landings: presentLandings(pass.entriesOf(facts.name)) }),
@@ -135,11 +129,14 @@ export function deployedEvent({ stream }: AppPass): AppEvent {
 /** The news of an app that is ready: its new content runs, its alert ends, or both. */
 function successOfApp(compared: ComparedApp, { endsAlert }: { endsAlert: boolean }, pass: AppPass): AppChange | undefined {
   const { bundle, health, told, isNew } = compared;
-  if (health.kind !== "ready" || !(isNew || endsAlert || told?.underWay !== undefined)) return undefined;
-  // A rollback ends a failure with the content that ran before, which is not new.
-  const isTakenBack = deployedEvent(pass) === "AppRolledBack" && differenceSince(told?.failure?.stamp ?? "", bundle) !== "none";
-  const event = endsAlert && !isNew && !isTakenBack ? "AppRecovered" : deployedEvent(pass);
-  const change = changeTo(event, compared, pass);
+  if (health.kind !== "ready") return undefined;
+  // A revert or a rollback ends a problem with the content that ran before, which is not new.
+  const isReplaced = isProblemReplaced(compared, pass);
+  const endsWarning = isReplaced && told?.failure === undefined && told?.underWay === undefined;
+  if (!(isNew || endsAlert || endsWarning || told?.underWay !== undefined)) return undefined;
+  const isTakenBack = deployedEvent(pass) === "AppRolledBack" && isReplaced;
+  const event = (endsAlert || endsWarning) && !isNew && !isTakenBack ? "AppRecovered" : deployedEvent(pass);
+  const change = explainRecovery(changeTo(event, compared, pass), compared, pass);
   const entries = pass.entriesOf(bundle.facts.name);
   const ended = { underWay: undefined, warning: undefined, isReduced: undefined, ...(endsAlert && { failure: undefined }) };
   const after = { ...change.after, ran: bundle.facts, landings: presentLandings(entries), ...ended };

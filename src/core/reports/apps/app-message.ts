@@ -3,7 +3,7 @@ import { vacatedSite } from "../changes/place-apps.ts";
 import { pushersAmong } from "../changes/pushers.ts";
 import { withoutWait } from "../commits/decide-in-time.ts";
 import { limits } from "../../limits.ts";
-import { type AppNews, listedAppsMax } from "../../message/app-news.ts";
+import { type AppNews, joinRecoveries, listedAppsMax } from "../../message/app-news.ts";
 import { reportedText } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
@@ -60,11 +60,13 @@ export function appMessage(changes: readonly AppChange[], { base, pass, rule }: 
       ...(harm && { harm }),
       ...caveatOf(changes),
       ...first.details,
+      ...joinRecoveries(changes.map((it) => it.details ?? {})),
     },
     pullRequests,
     ...(pass && pushersAmong(entriesIn(changes), rule, pass.knowledge)),
     ...(own && { commitText: { author: own.author, firstLine: own.firstLine } }),
-    listsCulprits: first.event === "AppFailed",
+    // The culprits of a failure that only goes on were mentioned when it began.
+    listsCulprits: first.event === "AppFailed" && changes.some((it) => it.details?.isStillFailing !== true),
   };
   const staged = withStages(rule, message, distinctStages(changes.flatMap((it) => stagesOfRecord(it.after, rule))));
   return shown?.apps === undefined ? withStagesNamed(staged, pass) : staged;
@@ -103,7 +105,10 @@ function caveatOf(changes: readonly AppChange[]): Pick<AppNews, "remark"> {
 
 /** True if the git host has not yet said which landings changed these apps, or what they are called. */
 export function lacksLandings(changes: readonly AppChange[], { stream, knowledge }: AppPass): boolean {
-  const isOfCommit = changes.some((it) => it.changedBy !== "" || it.event === "AppRemoved" || it.event === "AppRolledBack");
+  const isOfCommit = changes.some(
+    ({ changedBy, event, details }) =>
+      changedBy !== "" || details?.reverted || event === "AppRemoved" || event === "AppRolledBack",
+  );
   return (awaitsHost(stream) && isOfCommit) || namedPullRequests(entriesIn(changes), knowledge) === null;
 }
 

@@ -70,7 +70,9 @@ export interface AppChange {
   readonly isUpdate?: true;
   /** Set with `isUpdate` if the outage has grown, and not only had another change. */
   readonly isWorse?: boolean;
-  readonly details?: Pick<AppNews, "isLater" | "removal" | "remark" | "podFault" | "isReduced" | "isStillEdited" | "server">;
+  readonly details?: Partial<
+    Omit<AppNews, "alertKey" | "cause" | "listed" | "listedStages" | "count" | "pushes" | "harm" | "mayHaveMoved">
+  >;
 }
 
 export function endsOwnFailure({ before, after }: AppChange): boolean {

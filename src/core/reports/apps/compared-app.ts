@@ -1,4 +1,5 @@
 import { type AppHealth, isOnlyEdited, healthOf } from "../../app/health.ts";
+import { versionsByBundle } from "../../app/versions-on.ts";
 import type { ToldApp } from "../../delivery/stream/told-apps.ts";
 import { shortHash } from "../../fleet/short-hash.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
@@ -51,6 +52,12 @@ export function stampOf({ facts: { revision, digest } }: Pick<TargetBundle, "fac
 export function differenceSince(stamp: string, bundle: TargetBundle): ReturnType<typeof differenceOfStamps> {
   const now = stampOf(bundle);
   return stamp === "" || now === "" ? "none" : differenceOfStamps(stamp, now);
+}
+
+/** The value for `ToldFailure.versions`. */
+export function hashVersions({ facts }: TargetBundle, { rollout, ledger }: AppPass): string {
+  const versions = versionsByBundle({ rollout, ledger: ledger() })(facts);
+  return shortHash(versions.map((it) => it.version).join());
 }
 
 /** A change that is due, and that leaves the app's record as it is. Callers add what their event changes. */

@@ -1,10 +1,11 @@
 import { crashLoopEndMs } from "../../app/health.ts";
-import { answersForLaterTrouble } from "../../pull-requests/failures.ts";
-import { likeliestOf } from "../../pull-requests/ledger.ts";
+import { findCrashSuspects } from "../../app/changes.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import { narrowed } from "../../pull-requests/ledger.ts";
 import { reasonOf } from "../../verdict/reasons/find-reasons.ts";
 import type { PodTrouble } from "../../verdict/rollout.ts";
 import type { AppChange, AppPass } from "./app-pass.ts";
-import { type ComparedApp, changeTo, differenceSince, stampOf } from "./compared-app.ts";
+import { type ComparedApp, changeTo, differenceSince, hashVersions, stampOf } from "./compared-app.ts";
 import { crashLoopOf } from "../../verdict/bundles/bundle-trouble.ts";
 import { storeCause } from "../../released/cause.ts";
 
@@ -21,11 +22,14 @@ export function warningOfApp(compared: ComparedApp, pass: AppPass): AppChange | 
   const reason = { ...reasonOf("NotReady", pass.alarm.now), bundle: bundle.facts.name, message };
   // The warning puts the cause into a message that is edited in place, so no AppWaiting is needed for the same cause.
   const underWay = told?.underWay && { stamp: bundle.facts.revision, cause: own.causeId ?? told.underWay.cause };
-  const lastChange = likeliestOf(pass.entriesOf(bundle.facts.name)).filter((it) => answersForLaterTrouble(it, pass.alarm.now));
+  // These are the changes whose comments show the fault.
+  const isTroubled = ({ troubled = [] }: Entry) => troubled.some((it) => it.name === bundle.facts.name);
   return {
     ...change,
-    after: { ...change.after, warning: { stamp: stampOf(bundle), fault }, underWay },
-    entries: isNew ? likeliestOf(change.entries) : lastChange,
+    after: { ...change.after, warning: { stamp: stampOf(bundle), versions: hashVersions(bundle, pass), fault }, underWay },
+    entries: isNew
+      ? narrowed(change.entries, isTroubled)
+      : findCrashSuspects(pass.entriesOf(bundle.facts.name), bundle, pass.alarm.now),
     verdict: { ...own, waitingFor: [reason] },
     details: { podFault: fault, ...(!isNew && { isLater: true }) },
   };

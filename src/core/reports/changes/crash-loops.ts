@@ -1,12 +1,10 @@
-import { findingChanges } from "../../app/changes.ts";
+import { findCrashSuspects, findingChanges } from "../../app/changes.ts";
 import { crashLoopEndMs } from "../../app/health.ts";
-import { answersForLaterTrouble } from "../../pull-requests/failures.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { type Ledger, hasLeft, isGreen, likeliestOf, withDetails, withEntries } from "../../pull-requests/ledger.ts";
 import { said } from "../../pull-requests/words.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import { causeLine } from "./own-cause.ts";
-import { isWellOnOwnClusters } from "../../pull-requests/own-clusters.ts";
 import { overlap } from "../../verdict/bundles/places.ts";
 import { crashLoopOf } from "../../verdict/bundles/bundle-trouble.ts";
 
@@ -22,15 +20,13 @@ export function withCrashLoops(ledger: Ledger, { targetBundles }: Rollout, now: 
   if (looping.length === 0 && ledger.entries.every((it) => it.state.crash === undefined)) return ledger;
   const entriesOf = findingChanges(ledger, targetBundles);
   const lastChangeOf = (bundle: string) => likeliestOf(entriesOf(bundle).filter((it) => !hasLeft(it)));
-  const isOwn = (entry: Entry, bundle: string) => {
-    const there = entriesOf(bundle).filter((it) => !hasLeft(it) && !isWellOnOwnClusters(it, targetBundles.byName.get(bundle)));
-    return likeliestOf(there).includes(entry);
-  };
+  const isOwn = (entry: Entry, bundle: string) =>
+    findCrashSuspects(entriesOf(bundle), targetBundles.byName.get(bundle), now).includes(entry);
   const withCrash = (entry: Entry, crash: Entry["state"]["crash"]) => said(entry, { ...entry.state, crash }, ledger.version + 1);
   return withEntries(ledger, (entry) => {
     const { crash } = entry.state;
     if (crash === undefined) {
-      const own = answersForLaterTrouble(entry, now) ? looping.find((it) => isOwn(entry, it.bundle)) : undefined;
+      const own = looping.find((it) => isOwn(entry, it.bundle));
       return own === undefined ? entry : withCrash(entry, own);
     }
     // A later change has replaced this one while its Pods still crashed, so its comment keeps the cause.

@@ -45,6 +45,8 @@ export interface NamedApp extends AppName {
   readonly of?: string | undefined;
   /** See `Version.isSetInValues`. */
   readonly isSetInValues?: true | undefined;
+  /** Set if the app has changed, but `version` was not seen to change. A text is then about the change, not about the version. */
+  readonly keepsVersion?: true | undefined;
   readonly isRemoved?: true | undefined;
   /** Only with `isRemoved`: see `BundleChange.keepsResources`. */
   readonly keepsResources?: true | undefined;

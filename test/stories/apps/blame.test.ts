@@ -1,0 +1,78 @@
+import { expect, test } from "vitest";
+import { bundles } from "../bundles/estate.ts";
+import { app } from "../bundles/pod-estate.ts";
+import { everyCluster } from "../../support/workloads/downstream.ts";
+import { deploysMs, startStory } from "./agreement-story.ts";
+import { apps, failsMs } from "./on-call.ts";
+
+// The chat, the page, the comment and the status blame the same changes.
+
+const typo = bundles({ "apps/cart": "acme/cart:2.l" });
+const dashboard = { "apps/cart/dashboard.yaml": "kind: ConfigMap\n" };
+const layouts = [
+  ["one bundle", apps("cart")],
+  ["several bundles", apps("cart", "pay")],
+] as const;
+const gitRepos = [{ name: "cart", paths: ["apps"] }];
+
+test.each(layouts)("%s: a harmless change to an app that already fails is no message and no page", async (_, files) => {
+  await using it = await startStory({ files, gitRepos });
+  await it.merge("Typo", typo, failsMs);
+  expect([it.chat(), it.newPosts("/pagerduty").length]).toEqual([
+    ["❌ cart 1 → 2.l failed on c1 and c2 · Typo by author1 <@U1>"],
+    1,
+  ]);
+  await it.merge("Dashboard", dashboard, failsMs);
+  expect(it.headline(2)).toMatch(/^⚠️ cart 2.l has been failing .* before this commit/);
+  expect([it.chat(), it.newPosts("/pagerduty")]).toEqual([[], []]);
+  await it.agreed();
+});
+
+test.each(layouts)("%s: a new version with the old error is still failing, and mentions nobody", async (_, files) => {
+  await using it = await startStory({ files, gitRepos });
+  await it.merge("Typo", typo, failsMs);
+  it.chat();
+  await it.stage.restart();
+  await it.merge("Another typo", bundles({ "apps/cart": "acme/cart:3.l" }), failsMs);
+  expect(it.headline(2)).toMatch(/^⚠️ cart 3.l has been failing .* before this commit/);
+  expect(it.chat()).toEqual(["❌ cart 1 → 3.l is still failing on c1 and c2 · Typo by author1"]);
+  await it.agreed();
+});
+
+test.each(layouts)("%s: two changes that fail in one rollout are both cited and mentioned", async (_, files) => {
+  await using it = await startStory({ files, gitRepos });
+  await it.merge("Typo", typo, 30_000);
+  await it.merge("Dashboard", dashboard, failsMs);
+  expect([it.headline(1), it.headline(2)]).toEqual([expect.stringMatching(/^❌/), expect.stringMatching(/^❌/)]);
+  expect(it.chat()).toEqual(["❌ cart 1 → 2.l failed on c1 and c2 · Typo by author1 · Dashboard by author2 <@U1> <@U2>"]);
+  await it.agreed();
+});
+
+test("a warning cites each change whose comment shows the fault", async () => {
+  await using it = await startStory({ files: app("cart", "acme/cart:1"), gitRepos, workloadAccess: everyCluster });
+  it.stage.fleet.setPaused("cart", true);
+  await it.merge("Typo", app("cart", "acme/cart:2.l"), 30_000);
+  await it.merge("Dashboard", dashboard, 30_000);
+  it.stage.fleet.setPaused("cart", false);
+  await it.pass(deploysMs);
+  expect([it.headline(1), it.headline(2)]).toEqual([
+    expect.stringContaining("cannot pull"),
+    expect.stringContaining("cannot pull"),
+  ]);
+  expect(it.chat()).toEqual([expect.stringMatching(/cannot pull its image .* Typo by author1 · Dashboard by author2$/)]);
+});
+
+test("six apps that go down soon after one change mention its author in the chat and on the pull request", async () => {
+  const names = ["cart", "gateway", "mail", "pay", "search", "wiki"];
+  await using it = await startStory({
+    files: apps(...names),
+    gitRepos: names.map((name) => ({ name, paths: [`apps/${name}`] })),
+  });
+  await it.merge("Rebuild", bundles(Object.fromEntries(names.map((name) => [`apps/${name}`, `acme/${name}:2`]))), deploysMs);
+  it.chat();
+  for (const name of names) it.setHealthy(name, "c2", false);
+  await it.pass(failsMs);
+  expect(it.chat()).toEqual([expect.stringMatching(/^❌ c2: 6 apps are no longer healthy .* Rebuild by author1 <@U1>$/)]);
+  expect(it.comment(1)).toContain("@author1 ❌");
+  await it.agreed();
+});

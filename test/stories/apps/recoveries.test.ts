@@ -1,0 +1,96 @@
+import { expect, test } from "vitest";
+import { bundles } from "../bundles/estate.ts";
+import { app, plain } from "../bundles/pod-estate.ts";
+import { everyCluster } from "../../support/workloads/downstream.ts";
+import { deploysMs, startStory } from "./agreement-story.ts";
+import { apps, failsMs, shipped } from "./on-call.ts";
+
+// A recovery says what ended the problem, and a change that leaves the version alone is not announced as a version.
+
+const release = (tag: string, ...names: readonly string[]) =>
+  bundles(Object.fromEntries(names.map((it) => [`apps/${it}`, `acme/${it}:${tag}`])));
+const files = apps("cart", "pay");
+
+test("after a revert, the app is back on its version, and the message says what was reverted", async () => {
+  await using it = await startStory({ files, hasLabels: true });
+  await it.merge("Typo", release("2.l", "cart"), failsMs);
+  it.chat();
+  await it.stage.restart();
+  await it.merge("Revert", release("1", "cart"), deploysMs);
+  expect(it.chat().map(plain)).toEqual(["✅ cart is back on 1 in staging and prod: #1 was reverted · Revert by author2"]);
+  expect(it.openAlerts()).toEqual([]);
+});
+
+test.each([
+  ["one GitRepo", [{ name: "house", paths: ["apps"] }]],
+  ["a GitRepo for each app", ["cart", "pay"].map((name) => ({ name, paths: [`apps/${name}`] }))],
+])("with %s, the revert of a change to two apps names no failed version", async (_, gitRepos) => {
+  await using it = await startStory({ files, gitRepos, hasLabels: true });
+  await it.merge("Typo", release("2.l", "cart", "pay"), failsMs);
+  it.chat();
+  await it.merge("Revert", release("1", "cart", "pay"), deploysMs);
+  expect(it.chat().map(plain)).toEqual([
+    "✅ cart and pay are back on their previous versions in staging and prod: #1 was reverted · Revert by author2",
+  ]);
+});
+
+test.each([
+  ["waits for a slow git host", 30_000, ": #1 was reverted · Revert by author2"],
+  ["cites nothing while the git host is down", failsMs, ""],
+])("a recovery never cites the culprit, and %s", async (_, downMs, rest) => {
+  await using it = await startStory({ files, hasLabels: true });
+  await it.merge("Typo", release("2.l", "cart"), failsMs);
+  it.chat();
+  const upMs = it.now() + downMs;
+  it.stage.front = (_request, pass) => (it.now() < upMs ? Promise.reject(new Error("connection refused")) : pass());
+  await it.merge("Revert", release("1", "cart"), failsMs);
+  expect(it.chat().map(plain)).toEqual([`✅ cart is back on 1 in staging and prod${rest}`]);
+});
+
+test("the revert of a change that was deployed before it failed says what was reverted", async () => {
+  await using it = await startStory({ files, hasLabels: true });
+  await it.merge("Two", release("2", "cart"), deploysMs);
+  for (const cluster of ["c1", "c2"]) it.setHealthy("cart", cluster, false);
+  await it.pass(failsMs);
+  it.chat();
+  await it.merge("Revert", release("1", "cart"), deploysMs);
+  expect(it.chat().map(plain)).toEqual([
+    "✅ cart 2 → 1 is deployed to staging and prod; the failure is over: #1 was reverted · Revert by author2",
+  ]);
+});
+
+test("a revert ends a warning as soon as its pull request says that it is deployed", async () => {
+  const options = { files: { ...app("cart", "acme/cart:1"), ...app("pay", "acme/pay:1") }, workloadAccess: everyCluster };
+  await using it = await startStory({ ...options, hasLabels: true });
+  await it.stage.notify("living", shipped("slack-one-message"));
+  await it.merge("Typo", app("cart", "acme/cart:2.l"), deploysMs);
+  expect(it.chat().map(plain)).toEqual([expect.stringMatching(/^⚠️ cart 1 → 2.l cannot pull its image/)]);
+  await it.merge("Revert", app("cart", "acme/cart:1"), deploysMs);
+  expect(it.headline(2)).toMatch(/^✅/);
+  const recovery = "✅ cart is back on 1 in staging and prod: #1 was reverted";
+  expect(it.chat().map(plain)).toEqual([`${recovery} · Revert by author2`]);
+  expect(it.slack.messages.map(({ texts }) => plain(texts.at(-1)!).split("\n")[0])).toContain(recovery);
+  await it.pass(failsMs);
+  expect(it.chat().map(plain)).toEqual([]);
+});
+
+test("a change that leaves the version alone is called a change, when it fails, is reverted and is deployed", async () => {
+  await using it = await startStory({ files });
+  await it.merge("Odd", { "apps/cart/odd.yaml": "kind: Nothing\n" }, failsMs);
+  expect([...it.chat(), ...(await it.toldTo(1))]).toEqual([
+    "❌ A change to cart failed on c1 and c2 · Odd by author1 <@U1>",
+    "❌ A change to cart failed on c1 and c2",
+    expect.stringMatching(/^failure: A change to cart failed on 2/),
+  ]);
+  await it.agreed();
+  await it.merge("Revert", { "apps/cart/odd.yaml": null }, deploysMs);
+  expect(it.chat().map(plain)).toEqual(["✅ cart has stopped failing on c1 and c2: #1 was reverted · Revert by author2"]);
+  await it.merge("Dashboard", { "apps/cart/dashboard.yaml": "kind: ConfigMap\n" }, deploysMs);
+  const success = "A change to cart (version 1) is deployed to c1 and c2";
+  expect([...it.chat(), ...(await it.toldTo(3))]).toEqual([
+    `✅ ${success} · Dashboard by author3`,
+    `✅ ${success}`,
+    expect.stringMatching(/^success: A change to cart \(version 1\) deployed to 2/),
+  ]);
+  await it.agreed();
+});
