@@ -16,7 +16,8 @@ import { extentOf, isWorse, shrunkExtent } from "../../app/extent.ts";
  *
  * - open: AppFailed. Its `harm` lets a pager leave edits out.
  * - escalate: AppFailed under a key of its own, so that the alert of the edit does not hide the outage (alert-keys.ts).
- * - keep: AppFailed again if a further change has failed, if a new version still fails, or if the failure is worse (app/extent.ts). Otherwise nothing.
+ * - keep: AppFailed again if a further change has failed, if a new version still fails, or if the failure is worse
+ *   (app/extent.ts). Otherwise nothing.
  * - ease: the outage ends. The edit that is left opens its alert in the next pass.
  * - end: the app was seen healthy. If it has new content, its success ends the alert; otherwise AppRecovered does.
  */
@@ -120,7 +121,8 @@ export function failureOf(compared: ComparedApp, { health, due }: { health: Fail
   const versions = hashVersions(bundle, pass);
   const failure = { ...due, stamp, versions, cause: change.cause, ...extentOf(failingIn(compared, due, pass), verdict) };
   const isLater = !isNew && !isAgain;
-  const isStillFailing = isAgain && !isCausedByLastChange(bundle, health);
+  const wasReported = told?.failure?.harm === due.harm && told.failure.isUnreported !== true;
+  const isStillFailing = wasReported && isAgain && !isCausedByLastChange(bundle, health);
   const changes = pass.entriesOf(bundle.facts.name);
   return {
     ...change,
