@@ -28,6 +28,16 @@ export function moveRecords(units: ReadonlyMap<string, Unit>, whole: AppPass): v
   }
 }
 
+/**
+ * Gives a new bundle an empty record in each of its stages. Otherwise, once its first stages are reported, a slower one would look
+ * like a cluster with a new label, and would take over their record without a message.
+ */
+export function reserveRecords(units: ReadonlyMap<string, Unit>, { appRecords, stream, alarm }: AppPass): void {
+  const unrecorded = [...units.values()].filter((it) => it.bundle.isOnTarget && (recordOf(it)?.record.isGone ?? !recordOf(it)));
+  const divided = [...Map.groupBy(unrecorded, (it) => it.bundle.facts.name).values()].filter((it) => it.length > 1).flat();
+  keepRecords(appRecords, { records: divided.map((it) => nextRecord(recordOf(it), placeOf(it))), into: stream }, alarm.now);
+}
+
 interface Former extends RecordInStream {
   readonly key: string;
   /** undefined if the bundle is no longer in the record's stage. */

@@ -37,7 +37,7 @@ import { changeOfGitRepo } from "./git-repo-failure.ts";
 import { appRecordsOf, appStreamRule, keepRecords, closeFinishedAppStreams, unsettledIn } from "./app-records.ts";
 import { isNewsTo, tell, unreportedRecord } from "./tell.ts";
 import { unitsOf } from "./stage-passes.ts";
-import { moveRecords } from "./moved-records.ts";
+import { moveRecords, reserveRecords } from "./moved-records.ts";
 import { withAlikeFailures } from "./failing-alike.ts";
 import type { FollowedStream } from "../commits/consider.ts";
 import { unknownCommit } from "../../verdict/blanks.ts";
@@ -96,6 +96,7 @@ export function reportApps(
   const units = unitsOf(pass);
   moveRecords(units, pass);
   if (isFirstPass) beginRecords(units, pass);
+  reserveRecords(units, pass);
   const effects = tellChanges({ units, pass }, gathering);
   closeFinishedAppStreams(appRecordsOf(state, appRecords), alarm);
   noteAppWaits(stream, gathering.waits);
