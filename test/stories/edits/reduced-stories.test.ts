@@ -128,6 +128,11 @@ const cases: Readonly<Record<string, Case>> = {
     spec: { targets: [{ env: "edge" }] },
     steps: [fail(four), recover(["mail"], 25), fail(["mail"]), move("edge")],
   },
+  "an app that fails while other alerts move to another target gets a page of its own": {
+    story: { envs: { c1: "edge", c2: "prod" }, gitRepos: [{ name: "house", apps: four, clusters: ["c1", "c2"], team: "a" }] },
+    spec: { targets: [{ env: "edge" }, { env: "dev" }] },
+    steps: [fail(["cart", "pay", "shop"]), fail(["mail"], 1), edit({ targets: [{ env: "dev" }] }, 25)],
+  },
 };
 
 test.each(Object.entries(cases))("%s", async (_, { spec, story, steps, paged = ["us/platform"] }) => {

@@ -7,7 +7,8 @@ import { isAppStream, isUnsettled, recordKeyOf } from "../../delivery/stream/tol
 import { isWebhook } from "../../destination/kinds.ts";
 import { shortHash } from "../../fleet/short-hash.ts";
 import { alertKeysOf } from "./alert-keys.ts";
-import type { AppChange } from "./app-pass.ts";
+import type { AppChange, AppPass } from "./app-pass.ts";
+import type { Batch } from "./batches.ts";
 
 // A changed target or label can move a failing app to another stream with the same pager. The outage has paged already, so the
 // new stream shares the former one's alert. The former stream then leaves the resolve to it (delivery/sending/alert-ends.ts).
@@ -45,6 +46,14 @@ export function takeOverAlert(state: DeliveryState, opening: Opening): SharedAle
   noteSharedAlert(former, alert);
   markUnsaved(state, former, { isUrgent: true, now: opening.message.createdMs });
   return { ...alert, escalations: undefined };
+}
+
+/** An alert that is taken over pages nobody. So the apps that are about to fail must not join it, and need their own. */
+export function withoutExpectedIfMoved(batch: Batch, { appRecords: { state, rule }, stream }: AppPass): Batch {
+  if (batch.event !== "AppFailed" || batch.expected.length === 0) return batch;
+  const others = streamsAtPager(state, { stream, rule }).filter((it) => isAppStream(it.identity));
+  const hasPaged = (change: AppChange) => others.some((it) => waitsToResolve(it, change) || hasAlertOpen(it, change));
+  return batch.changes.every(hasPaged) ? { ...batch, expected: [] } : batch;
 }
 
 /** An alert with a new key, if another stream has taken over an alert with this stream's own key; otherwise undefined. */

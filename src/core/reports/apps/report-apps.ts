@@ -41,6 +41,7 @@ import { moveRecords, reserveRecords } from "./moved-records.ts";
 import { withAlikeFailures } from "./failing-alike.ts";
 import type { FollowedStream } from "../commits/consider.ts";
 import { unknownCommit } from "../../verdict/blanks.ts";
+import { withoutExpectedIfMoved } from "./moved-alerts.ts";
 import { showOutlook } from "./outlook.ts";
 import { awaitsVerdicts } from "./sibling-wait.ts";
 
@@ -182,7 +183,8 @@ function tellChanges(
     ofUnits.get(it) || changed.has(key) ? [] : expectedOfApp(it.bundle, it.pass),
   );
   const base = baseMessage(pass);
-  const effects = batchesOf([...news, ...expected.filter(isNews)]).flatMap((batch) => {
+  const batches = batchesOf([...news, ...expected.filter(isNews)]).map((it) => withoutExpectedIfMoved(it, pass));
+  const effects = batches.flatMap((batch) => {
     if (!gathering.isDue(batch, { lacksDetails: lacksLandings(batch.changes, pass) }) || awaitsVerdicts(batch, pass, gathering))
       return [];
     // The commit that a message names is stored with it, for the order after a restart.
