@@ -3,7 +3,7 @@ import type { ObservedNotification, ObservedWorld } from "./observed-world.ts";
 import { type FinalState, finalStates } from "./final-state.ts";
 import { isFirstSight } from "./first-sight.ts";
 import { type Marks, marksOf } from "./marks.ts";
-import { appsOf } from "./own-apps.ts";
+import { appsOf, isCancelledOut } from "./own-apps.ts";
 import { toldStreams } from "./told-event.ts";
 import type { Checker, Violation } from "./violation.ts";
 
@@ -53,11 +53,12 @@ export function streamLoss(
 const stateOfWhole = { ready: "success", failed: "failure" } as const;
 
 /** The states that Fleet's commit may show by app. It needs none if it changes no app. */
-function statesByApp(world: ObservedWorld, { gitRepo: { name, repository }, commit, phase }: FinalState): readonly string[] {
+function statesByApp(world: ObservedWorld, state: FinalState): readonly string[] {
+  const [{ name, repository }, { commit, phase }] = [state.gitRepo, state];
   const apps = appsOf(repository, commit);
   if (apps.length === 0) return ["none", "success", stateOfWhole[phase]];
   const runs = world.truth.wasTrue({ gitRepo: name, tree: repository.commit(commit).tree, apps }, [world.nowMs, world.nowMs]);
-  return [runs ? "success" : "failure"];
+  return [runs ? "success" : "failure", ...(isCancelledOut(world, state, commit) ? ["none"] : [])];
 }
 
 function statusLoss(world: ObservedWorld, state: FinalState & { by: ObservedNotification }, marks: Marks): Violation[] {

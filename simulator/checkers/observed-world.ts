@@ -22,7 +22,7 @@ export interface ObservedWorld {
   readonly ledger: Pick<Ledger, "of">;
   readonly gitHub: Pick<SimulatedGitHub, "latestStatuses" | "made" | "comments" | "trespasses">;
   /** The clusters as they are at the end. */
-  readonly fleet: Pick<Fleet, "clusterNames" | "isHeldBack" | "holds">;
+  readonly fleet: Pick<Fleet, "clusterNames" | "isHeldBack" | "holds" | "hasCloned">;
   /** The target of each cluster that is in one. */
   readonly stages: ReadonlyMap<string, string>;
   readonly truth: Pick<TruthTimeline, "wasTrue" | "targetSinceMs">;

@@ -1,10 +1,10 @@
-import type { RepositoryTruth, TrueCommit } from "../simulation/repository-truth.ts";
+import type { RepositoryTruth } from "../simulation/repository-truth.ts";
 import { contexts } from "./contexts.ts";
 import { type FinalState, finalStates } from "./final-state.ts";
 import { storedFromMs } from "./first-sight.ts";
 import { hidesCommits } from "./hides-commits.ts";
 import type { ObservedWorld } from "./observed-world.ts";
-import { appsOf, hasLostApp } from "./own-apps.ts";
+import { appsOf, firstParents, hasLostApp, isCancelledOut } from "./own-apps.ts";
 import type { Checker, Violation } from "./violation.ts";
 
 /**
@@ -20,13 +20,16 @@ export const statusesByApp: Checker = (world) => {
     .flatMap((state) => missingOutcomes(world, state));
 };
 
-function missingOutcomes(world: ObservedWorld, { gitRepo: { name, repository }, commit }: FinalState): Violation[] {
+function missingOutcomes(world: ObservedWorld, state: FinalState): Violation[] {
+  const [{ name, repository }, { commit }] = [state.gitRepo, state];
   const context = contexts.status(name);
   const shown = new Map(world.ledger.of("status").flatMap((it) => (it.context === context ? [[it.sha, it] as const] : [])));
   const knownMs = storedFromMs(world, { by: world.notification.name, destination: "status", gitRepo: name });
   const changes = firstParents(repository, commit).filter((it) => it.pushedMs > knownMs && appsOf(repository, it.sha).length > 0);
   return changes.flatMap(({ sha, isGood }): Violation[] => {
     const status = shown.get(sha);
+    if (status === undefined && (arrivedInMerge(repository, sha, [...shown.keys()]) || isCancelledOut(world, state, sha)))
+      return [];
     const runs = isGood && repository.lines.isWholeIn(sha, commit) && !hasLostApp(repository, sha, commit);
     if (runs ? status?.state === "success" : status !== undefined) return [];
     const said = status === undefined ? "nothing" : `${status.state} "${status.description}"`;
@@ -34,7 +37,11 @@ function missingOutcomes(world: ObservedWorld, { gitRepo: { name, repository }, 
   });
 }
 
-function firstParents(repository: RepositoryTruth, sha: string): readonly TrueCommit[] {
-  const [parent] = repository.commit(sha).parents;
-  return parent === undefined ? [] : [repository.commit(parent), ...firstParents(repository, parent)];
+/**
+ * True if the commit first reached the GitRepo on the side branch of a merge, which got the status. A force-push can later make it
+ * a first parent, but does not deploy it again. `marked` has the commits in the order of their first status.
+ */
+function arrivedInMerge(repository: RepositoryTruth, sha: string, marked: readonly string[]): boolean {
+  const first = marked.find((it) => repository.commits.get(it)?.contains.has(sha));
+  return first !== undefined && firstParents(repository, first).every((it) => it.sha !== sha);
 }

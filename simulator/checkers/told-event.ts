@@ -23,6 +23,8 @@ export interface ToldEvent {
   /** The pull requests' numbers. */
   readonly pullRequests: readonly number[];
   readonly pullRequestsPending: boolean;
+  /** The bundle whose error a failure quotes; "" if there is none, as for a failed Job. */
+  readonly failedBundle: string;
 }
 
 interface EventBody {
@@ -39,6 +41,7 @@ interface EventBody {
     /** Absent in the template that stories use. */
     readonly pullRequests?: readonly { readonly number: number }[];
     readonly pullRequestsPending?: boolean;
+    readonly rollout?: { readonly failure?: { readonly clusters: readonly { readonly bundle: string }[] } | null };
   };
 }
 
@@ -68,6 +71,7 @@ function readEvent(hook: Hook): ToldEvent {
     relation,
     rolledBackFrom,
     rolledBackTo,
+    failedBundle: data.rollout?.failure?.clusters[0]?.bundle ?? "",
     pullRequests: pullRequests.map((it) => it.number),
     pullRequestsPending: data.pullRequestsPending === true,
   };

@@ -27,6 +27,8 @@ function saidTwice(world: ObservedWorld, told: readonly ToldEvent[]): Violation[
     const says = (it: ToldEvent) => [it.type, it.at, it.commit, it.rolledBackFrom, it.uid].join(" ");
     // A success that came without its pull requests is followed by one that has them.
     if (event.type === "GitRepoReady" && before.pullRequestsPending && !event.pullRequestsPending) return [];
+    // A bundle that fails after the commit's Job or another bundle has failed gets a message of its own.
+    if (event.failedBundle !== "" && event.failedBundle !== before.failedBundle) return [];
     if (says(before) !== says(event)) return [];
     return [
       { promise: "webhook identity", ms: event.hook.ms, text: `${event.hook.stream} was told ${says(event)} under two ids` },

@@ -44,7 +44,8 @@ export function push(
   const before = base === undefined ? null : repository.commit(base).tree;
   const tree = treeAfter({ before, outcome, sha }, dice);
   const web = tree.get("web");
-  if (web !== undefined) tree.set("web", { ...web, ...fleetYaml });
+  // `TrueLines` identifies content by its object. A copy would give a revert new lines, and leave the reverted ones in place.
+  if (web !== undefined && fleetYaml !== undefined) tree.set("web", { ...web, ...fleetYaml });
   const commit = repository.add({
     sha,
     parents,

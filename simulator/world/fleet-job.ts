@@ -89,6 +89,7 @@ function* steps({ context, gitRepo, writer, commit, report }: JobRun): Process {
     report.failed(cloned.problem);
     return;
   }
+  context.clones.add(`${gitRepo.name} ${cloned.sha}`);
   if (cloned.sha !== commit) context.strayClones.push({ gitRepo: gitRepo.name, commit, sha: cloned.sha, ms: agenda.nowMs });
   yield* apply({ context, gitRepo, commit, cloned });
   // As in the recording beside-gitea/move, a Job that finds no bundle fails only after it has deleted the former ones.

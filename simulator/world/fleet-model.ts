@@ -196,6 +196,8 @@ export interface FleetContext {
   readonly wake: Wake;
   /** The Jobs that cloned another commit than they are named after. Fleet's objects do not show that. */
   readonly strayClones: StrayClone[];
+  /** The GitRepo's name and the commit, for each commit that a Job has cloned. */
+  readonly clones: Set<string>;
 }
 
 /** The two differ only in what a Job does beside a folder that it cannot read (fleet-job.ts). */

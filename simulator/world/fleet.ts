@@ -68,7 +68,18 @@ export class Fleet {
     const agenda = new Agenda(startMs, random);
     const maps = { gitRepos: new Map(), bundles: new Map(), clusters: new Map(), chartErrors: new Map() };
     const wake = makeWake(() => this.#context);
-    this.#context = { agenda, objects, git, timings, version, wake, allowedRepo: null, strayClones: [], ...maps };
+    this.#context = {
+      agenda,
+      objects,
+      git,
+      timings,
+      version,
+      wake,
+      allowedRepo: null,
+      strayClones: [],
+      clones: new Set(),
+      ...maps,
+    };
     this.mishaps = new Mishaps(this.#context);
   }
 
@@ -216,6 +227,10 @@ export class Fleet {
 
   get strayClones(): readonly StrayClone[] {
     return this.#context.strayClones;
+  }
+
+  hasCloned(gitRepo: string, sha: string): boolean {
+    return this.#context.clones.has(`${gitRepo} ${sha}`);
   }
 
   /** The GitRepo's bundles that really run on the cluster: bundle path → content. */

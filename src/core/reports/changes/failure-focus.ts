@@ -82,6 +82,8 @@ export function withFocus(rollout: Rollout, focus: FailureFocus | undefined): Ro
   return {
     ...rest,
     failure: own.failure.standingSinceMs === undefined ? { ...own.failure, clusters } : { ...own.failure, ...ofCommit, clusters },
+    // While Fleet cannot apply the commit, the rollout counts no cluster as failed.
+    ...(isOfGitRepo(failure) && { clusters: own.clusters }),
     ...(own.workloadUrl !== undefined && { workloadUrl: own.workloadUrl }),
   };
 }
