@@ -81,6 +81,8 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
     const bundles = bundlesOf(entry);
     const counts = isByBundle && bundles !== undefined ? targetBundles?.countsOf(bundles, entry.places) : undefined;
     if (counts === undefined) return moment;
+    // The counts are about Fleet's commit, which a failed Job has kept from the clusters.
+    if (bundles?.some((it) => targetBundles?.byName.get(it)?.runsBehindJob)) return asAllReady(momentOf(counts, moment));
     // A removed app has no clusters to count, and the trouble of other apps must not count against its removal.
     return counts.total === 0 ? asAllReady(moment) : momentOf(counts, moment);
   };

@@ -1,4 +1,4 @@
-import { verdictsApart } from "../../app/health.ts";
+import { failedApps, verdictsApart } from "../../app/health.ts";
 import { isShown } from "../../app/versions-on.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { isOfSameRef, withReturns } from "../../git/visits.ts";
@@ -10,12 +10,12 @@ import { errorLine } from "../../message/errors/error-text.ts";
 import { type FailedJob, withFailedJob, withStall, withoutFailedJob } from "../../pull-requests/failed-job.ts";
 import { type Trouble, withCulprits, withHeldUp } from "../../pull-requests/failures.ts";
 import type { Departure, EntryState, Moment } from "../../pull-requests/entry-state.ts";
-import { type Ledger, bundlesOf } from "../../pull-requests/ledger.ts";
+import { type Ledger, bundlesOf, idOf, isOpen, sharesBundle } from "../../pull-requests/ledger.ts";
 import type { Stages } from "../../pull-requests/stage-files.ts";
 import { type MatchContext, withCutFolders, withMatchedBundles } from "../../pull-requests/match-bundles.ts";
 import { withTrouble } from "../../pull-requests/trouble.ts";
 import { type Success, afterSuccess, momentOf, whileUnderWay, withLaterEdits } from "../../pull-requests/words.ts";
-import type { Failure, Rollout, TargetBundles } from "../../verdict/rollout.ts";
+import type { Failure, Rollout, TargetBundle, TargetBundles } from "../../verdict/rollout.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
 import { sourceNameIn } from "../../delivery/stream/followed.ts";
 import type { Journal } from "../../delivery/stream/journal.ts";
@@ -75,15 +75,32 @@ function withFailures(ledger: Ledger, following: Following): Ledger {
   const { rule, rollout } = following;
   const { failure } = rollout;
   const [isByBundle, numberPrefix] = [followsBundles(rule), numberPrefixOf(rule)];
-  const ofBundles = failure !== null || isByBundle ? bundleTroubles(following) : [];
+  const ofBundles = failure !== null || isByBundle ? troublesOf(verdictsApart(rollout), following) : [];
   if (failure === null) return withCulprits(ledger, ofBundles, numberPrefix);
   const ofWhole = asTrouble({ ...rollout, failure }, following);
   const job = failedJobOf(ledger, { rollout, trouble: ofWhole });
-  const blocked = job === undefined ? ledger : withFailedJob(ledger, job, numberPrefix);
+  const blocked = job === undefined ? ledger : withFailuresBehindJob(withFailedJob(ledger, job, numberPrefix), following);
   const blamesWhole = ofBundles.length === 0 && job === undefined && failure.isStall !== true;
   const blamed = withCulprits(blocked, blamesWhole ? [ofWhole] : ofBundles, numberPrefix);
   const isPartial = isByBundle && isPartlyApplied(rollout);
   return withHeldUp(blamed, { ofWhole, ofBundles: isByBundle ? ofBundles : [], isPartial }, numberPrefix);
+}
+
+/**
+ * Gives the changes that Fleet applied before its Job failed the failures of their apps. They would otherwise stay pending until
+ * the Job is repaired. `withFailedJob` has left only such changes open.
+ */
+function withFailuresBehindJob(ledger: Ledger, following: Following): Ledger {
+  const { rule, rollout } = following;
+  const onlyOf = new Set(ledger.entries.flatMap((it) => (it.state.word === "open" && it.impact === "own" ? it.cameWith : [])));
+  onlyOf.delete(rollout.key.commit);
+  if (onlyOf.size === 0 || !followsBundles(rule)) return ledger;
+  const failed = failedApps(rollout).filter((it) => it.during === "anotherCommit");
+  const ofBundles = troublesOf(failed, following).map((it) => ({ ...it, onlyOf }));
+  const blamed = withCulprits(ledger, ofBundles, numberPrefixOf(rule));
+  const holdUp = (before: Ledger, it: Trouble) =>
+    withHeldUp(before, { ofWhole: it, ofBundles: [it], isPartial: false }, numberPrefixOf(rule));
+  return ofBundles.reduce(holdUp, blamed);
 }
 
 /**
@@ -108,7 +125,9 @@ function withSuccesses(ledger: Ledger, moment: Moment, following: Following): Le
   const isByBundle = followsBundles(rule);
   // Every bundle looks ready while the GitRepo has no cluster.
   const mayRunInPart = phase !== "ready" && isByBundle && clusters.total > 0;
-  const part = mayRunInPart && targetBundles?.isSettled === true ? runningPart(targetBundles, ledger, following) : undefined;
+  // If every cluster runs the former commit, the journal gives that commit its success.
+  const isShown = targetBundles?.isSettled === true || (rollout.failure?.kind === "job" && rollout.former === undefined);
+  const part = mayRunInPart && isShown && targetBundles ? runningPart(targetBundles, ledger, following) : undefined;
   if (phase !== "ready" && part === undefined) return ledger;
   const departures = departuresTo(moment.commit, ledger, following);
   if (departures === null) return null;
@@ -118,14 +137,17 @@ function withSuccesses(ledger: Ledger, moment: Moment, following: Following): Le
 }
 
 function runningPart(
-  { byName, leaving }: TargetBundles,
+  { byName, leaving, isSettled }: TargetBundles,
   ledger: Ledger,
   { rule, rollout, now }: Following,
 ): Pick<Success, "hasSettled" | "failingBeside"> {
   const hasRunThere = (entry: Entry, name: string) => ownOkMs(entry, byName.get(name)) + rule.timing.settleMs <= now;
+  const runsWithCommit = (entry: Entry, name: string) =>
+    isSettled && ((byName.get(name)?.phase ?? "ready") === "ready" || hasRunThere(entry, name));
   const runs = (entry: Entry, name: string) =>
-    !leaving.has(name) && ((byName.get(name)?.phase ?? "ready") === "ready" || hasRunThere(entry, name));
-  const failing = [...byName].flatMap(([name, it]) => (it.phase === "failed" && !it.isSkipped ? name : [])).sort();
+    !leaving.has(name) && (runsWithCommit(entry, name) || (byName.get(name)?.runsBehindJob === true && isIntact(entry, ledger)));
+  const hasFailed = (it: TargetBundle) => (isSettled ? it.phase === "failed" && !it.isSkipped : it.failed !== undefined);
+  const failing = [...byName].flatMap(([name, it]) => (hasFailed(it) ? name : [])).sort();
   // A change that was reverted in its own poll has had no impact, but its revert is under way until its bundles run.
   const awaitsBundles = ({ impact, state }: Entry) => impact === "own" || state.isUnderWay === true;
   return {
@@ -139,15 +161,24 @@ function runningPart(
   };
 }
 
+/**
+ * True if an open change, and each later one of its bundles, has all its lines. The ledger counts lines in Fleet's commit, and only
+ * then is that count also true of the older commit that the clusters run behind a failed Job.
+ */
+function isIntact(entry: Entry, { entries }: Ledger): boolean {
+  const since = entries.slice(entries.findIndex((it) => idOf(it) === idOf(entry)));
+  return isOpen(entry.state) && since.every((it) => it.content === "whole" || !sharesBundle(entry, it));
+}
+
 /** An entry keeps the names of the apps, because it may outlive their bundles. */
 function namedAsApps(bundles: readonly string[], { partOf }: AppsOn): EntryState["failingBeside"] {
   return { count: bundles.length, names: bundles.slice(0, limits.namesInDescriptionMax).map((it) => partOf(it).name) };
 }
 
-/** The failure of each bundle by itself. Empty for a GitRepo of one bundle, and if a failed Job has written no Bundle. */
-function bundleTroubles(following: Following): readonly Trouble[] {
-  const { rule, rollout } = following;
-  return verdictsApart(rollout).flatMap(({ bundle: { facts, isChanged }, verdict }) => {
+/** The failure of each of these bundles by itself. */
+function troublesOf(verdicts: ReturnType<typeof verdictsApart>, following: Following): readonly Trouble[] {
+  const { rule } = following;
+  return verdicts.flatMap(({ bundle: { facts, isChanged }, verdict }) => {
     if (verdict.failure === null || verdict.failure.isStall === true) return [];
     const failure = traitsOf(rule.config.type).keepsRow
       ? { ...failureCells({ ...reportedRollout(verdict), remedies: verdict.remedies }), isDrift: verdict.failure.isOnlyModified }

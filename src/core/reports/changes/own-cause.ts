@@ -1,4 +1,4 @@
-import { healthOf } from "../../app/health.ts";
+import { failedApps, healthOf } from "../../app/health.ts";
 import { splitHint } from "../../fleet/errors/read-error.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { reportedRollout } from "../../message/compose.ts";
@@ -36,7 +36,7 @@ function causeNow(entry: Entry, rollout: Rollout, isShown: boolean): OwnCause | 
   const bundle = isShown ? troubledBundleOf(entry, rollout) : undefined;
   const { pods } = bundle?.trouble ?? {};
   if (pods !== undefined) return { text: causeLine(pods.text), podFault: pods.fault };
-  const verdict = reportedRollout((bundle && healthOf(bundle, rollout).ofCommit) ?? rollout);
+  const verdict = reportedRollout(failureBehindJob(entry, rollout) ?? (bundle && healthOf(bundle, rollout).ofCommit) ?? rollout);
   const hasFailedNow =
     word === "failed" && commit === rollout.key.commit && failure === undefined && rollout.awaitsCause !== true;
   if (bundle === undefined && !(hasFailedNow && verdict.failure !== null)) return undefined;
@@ -70,8 +70,16 @@ export function verdictOn(entry: Entry, rollout: Rollout): MessageRollout {
   return { ...verdict, failure: { ...failure, clusters: own }, clusters: { ...clusters, failed: names.size } };
 }
 
+/** The failure of an app that got the entry's change before Fleet's Job failed for a later commit. */
+function failureBehindJob({ bundles, state }: Pick<Entry, "bundles" | "state">, rollout: Rollout): Rollout | undefined {
+  if (rollout.failure?.kind !== "job" || state.jobError !== undefined || state.word === "open") return undefined;
+  return failedApps(rollout).find((it) => it.during === "anotherCommit" && bundles?.includes(it.name) !== false)?.verdict;
+}
+
 function verdictOnBundles({ bundles, state, details: { apps } }: Entry, rollout: Rollout): MessageRollout {
   const { targetBundles } = rollout;
+  const own = failureBehindJob({ bundles, state }, rollout);
+  if (own !== undefined) return reportedRollout({ ...own, applied: true });
   if (bundles === undefined || state.jobError !== undefined || targetBundles?.isWritten !== true) return reportedRollout(rollout);
   // The cause should be that of an app which the text names.
   const isNamed = (name: string) => apps?.listed.some((it) => it.bundle === name) === true;

@@ -95,7 +95,7 @@ function waitSentence(
   const isSkipped = entry.bundles?.some((it) => targetBundles?.byName.get(it)?.isSkipped === true) === true;
   const verdict = verdictOn(entry, rollout);
   if (failure !== null && (isSkipped || !verdict.applied))
-    return { opening: "No outcome while Fleet cannot apply a later commit", cause: causeIn(entry.details.cause?.text) };
+    return { opening: "Not deployed yet, and Fleet cannot apply a later commit", cause: causeIn(entry.details.cause?.text) };
   const { ready, total } = verdict.clusters;
   const isRelabelling = verdict.applied && verdict.waitingFor[0]?.code === "ClusterCommit";
   if (isRelabelling || (verdict.applied && ready === total && isConfirming(verdict))) return undefined;

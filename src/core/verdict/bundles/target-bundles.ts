@@ -65,6 +65,7 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
       app: view.gitRepo.bundleApps?.byName.get(record.name),
       ownFiles: ownFilesOfParent(record, names),
     });
+    const runsWellMeanwhile = !isCurrent && phase === "failed" && hasRunWell(own, whole);
     let clusters: readonly BundleOnCluster[] | undefined;
     // This runs for each bundle in each verdict. An object that begins with a spread takes V8 several times as long to build.
     return {
@@ -73,7 +74,8 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
       phase: verdict.phase,
       alone: verdict.alone,
       failed: made === null ? undefined : bundleFailure({ own, alone: isCurrent ? alone : undefined }, whole),
-      runsWellMeanwhile: !isCurrent && phase === "failed" && hasRunWell(own, whole),
+      runsWellMeanwhile,
+      runsBehindJob: runsWellMeanwhile && rollout.failure?.kind === "job" && hasReachedAll(record, own, whole),
       changedBy: commitOfOpenChange(own),
       record,
       isKnown,
@@ -164,6 +166,12 @@ function verdictOn(
 function hasRunWell(own: readonly JudgedDeployment[], { alarm, scope }: Whole): boolean {
   const okMs = own.reduce((ms, it) => Math.max(ms, it.verdict.okMs), -Infinity);
   return own.length > 0 && alarm.passed(okMs + scope.timing.settleMs);
+}
+
+/** True if every cluster has applied the Bundle as it was last written, whichever commit that was. */
+function hasReachedAll(record: BundleRecord, own: readonly JudgedDeployment[], { tally }: Whole): boolean {
+  const hasLabel = own.every((it) => it.deployment.commit === record.commit);
+  return hasLabel && isAppliedEverywhere(own) && hasAllDeployments(record, countsByBundle(tally));
 }
 
 function commitOfOpenChange(own: readonly JudgedDeployment[]): string {
