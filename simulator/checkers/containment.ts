@@ -111,7 +111,8 @@ function wrongMarks(
     if (status === undefined || headSha === commit || world.wanted.ever(name).includes(headSha)) return [];
     const isRolledBack = status.description.startsWith("Rolled back to ");
     const isInDoubt = status.description.startsWith("Not confirmed") && hasLostApp(repository, sha, commit);
-    const says = status.state === "success" || isInDoubt ? "deployed" : isRolledBack ? "rolledBack" : "other";
+    const isReverted = status.description.startsWith("Reverted by ") && !repository.lines.isWholeIn(sha, commit);
+    const says = status.state === "success" || isInDoubt || isReverted ? "deployed" : isRolledBack ? "rolledBack" : "other";
     return isRight({ relation: repository.relation(sha, commit), says }) ? [] : [text(status)];
   });
   return [...others.map(text), ...heads];

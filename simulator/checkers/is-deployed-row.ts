@@ -10,11 +10,11 @@ interface Merged {
 }
 
 /**
- * True if a row of a pull request's comment says that it runs. "Replaced" is as good only if the commit that runs lacks some of its
+ * True if a row of a pull request's comment says that it runs. "Replaced" and "Reverted" are as good only if the commit that runs lacks some of its
  * lines, and "Not confirmed" only if it lacks one of its apps.
  */
 export function isDeployedRow(row: string, { repository, sha, commit }: Merged): boolean {
-  if (row.startsWith("↪️ Replaced")) return !repository.lines.isWholeIn(sha, commit);
+  if (row.startsWith("↪️ Replaced") || row.startsWith("↩️ Reverted by ")) return !repository.lines.isWholeIn(sha, commit);
   if (row.startsWith("⚠️ Not confirmed")) return hasLostApp(repository, sha, commit);
   return row.includes("➖ No changes") || row.includes("Deployed");
 }

@@ -19,13 +19,16 @@ test.each(Object.keys(knownFaults))("the scenario %s is expected to fail", async
 test.each(Object.keys(knownFaults))("%s is recognised in the world of its scenario", async (name) => {
   const text = readFileSync(join(import.meta.dirname, `../scenarios/known-faults/${name}.txt`), "utf8");
   const found: unknown[] = [];
+  const isPending = knownFaults[name]!.promise === "pendings";
   await playScenario(parseScenario(text), (world) => {
     const heads = new Set([...world.repositories[0]!.commits.values()].map((it) => it.pullRequest?.headSha));
     const { ms, context, sha, description } = world.ledger
       .of("status")
       .filter((it) => !it.description.startsWith("Failed, and") || heads.has(it.sha))
-      .findLast((it) => /( clusters|this commit,) failed|^Failed, and/.test(it.description))!;
-    const quote = `${context} ${sha} says "${description}"`;
+      .findLast((it) => (isPending ? /no outcome while/ : /( clusters|this commit,) failed|^Failed, and/).test(it.description))!;
+    const quote = isPending
+      ? `${context} of ${sha} is left pending: "${description}"`
+      : `${context} ${sha} says "${description}"`;
     const violations = [knownFaults[name]!.promise, "truth"].map((promise) => ({ promise, ms, text: quote }));
     found.push(sortOutKnown(violations, world));
   });
