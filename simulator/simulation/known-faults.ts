@@ -3,6 +3,7 @@ import { repositoryWith } from "../checkers/repository-with.ts";
 import type { Violation } from "../checkers/violation.ts";
 import type { Status } from "./ledger.ts";
 import type { SimulatedWorld } from "./simulated-world.ts";
+import { outcomesOf } from "../world/fleet-content.ts";
 
 /** An open fault. Its story is the file of its name in test/stories/scenarios/known-faults. docs/reference/known-faults.md lists it. */
 interface KnownFault {
@@ -15,6 +16,7 @@ export const knownFaults: Readonly<Record<string, KnownFault>> = {
   "blamed-behind-a-pause": { promise: "blame", appliesTo: aboutStatus(wasPushedInPause) },
   "fix-blamed-while-offline": { promise: "blame", appliesTo: aboutStatus(namesClusterOfflineAtTakeover) },
   "contained-in-an-older-commit": { promise: "containment", appliesTo: aboutStatus(namesFailedAncestor) },
+  "paused-behind-a-failed-job": { promise: "pendings", appliesTo: isPausedBehindFailedJob },
   "replaced-after-a-shared-failure": { promise: "containment", appliesTo: isReplacedAfterSharedFailure },
 };
 
@@ -57,6 +59,18 @@ function namesClusterOfflineAtTakeover({ ms, description }: Status, { ledger }: 
 function namesFailedAncestor({ sha, description }: Status, { repositories }: SimulatedWorld): boolean {
   const ancestors = repositories.flatMap((it) => [...(it.commits.get(sha)?.contains ?? [])]);
   return ancestors.some((it) => description === `${it.slice(0, 7)}, which contains this commit, failed`);
+}
+
+/** A status by app waits for a later commit. Fleet's Job does fail for that commit, which was pushed before a pause ended. */
+function isPausedBehindFailedJob({ text }: Violation, world: SimulatedWorld): boolean {
+  const [, context] = /^(.+) of \w+ is left pending: ".*and Fleet cannot apply a later commit/.exec(text) ?? [];
+  if (context === undefined) return false;
+  const { repository, pauses = [], ...followed } = world.find(gitRepoOf(context));
+  const { contains } = repository.commit(repository.wanted(followed));
+  const failing = [...contains]
+    .map((it) => repository.commit(it))
+    .filter(({ tree }) => outcomesOf(tree).some((it) => it.kind === "jobFails"));
+  return failing.some(({ pushedMs }) => pauses.some((it) => pushedMs < it.toMs));
 }
 
 /** The pull request had not been told a success when a broken commit came on top of it. */

@@ -25,7 +25,9 @@ test.each(Object.keys(knownFaults))("%s is recognised in the world of its scenar
     const { ms, context, sha, description } = world.ledger
       .of("status")
       .filter((it) => !it.description.startsWith("Failed, and") || heads.has(it.sha))
-      .findLast((it) => (isPending ? /no outcome while/ : /( clusters|this commit,) failed|^Failed, and/).test(it.description))!;
+      .findLast((it) =>
+        (isPending ? /cannot apply a later commit/ : /( clusters|this commit,) failed|^Failed, and/).test(it.description),
+      )!;
     const quote = isPending
       ? `${context} of ${sha} is left pending: "${description}"`
       : `${context} ${sha} says "${description}"`;

@@ -119,6 +119,27 @@ export const knownStoryFaults = {
       /wrong key|answers 503|mistyped/.test(story) &&
       new RegExp(`^reconnect .*${cluster}[^]*^disconnect .*${cluster}`, "m").test(story),
   },
+  "unresolved-behind-a-wrong-url": {
+    kind: "edits",
+    finding: /^open alert: /,
+    appliesTo: (story) => /^fail .* on c\d, c\d[^]*mistyped[^]*^label c\d env=/m.test(story),
+  },
+  "cluster-paged-by-override-and-default": {
+    kind: "edits",
+    finding: /^repeated page: the cluster (\w+), /,
+    appliesTo: (story, [cluster]) => new RegExp(`^disconnect .*${cluster}[^]*^create pager-[^]*^delete pager-`, "m").test(story),
+  },
+  "paged-again-outside-its-target": {
+    kind: "edits",
+    finding: /^repeated page: the app (\w+), [^(;]*$/,
+    appliesTo: (story, [app]) =>
+      /targets \[.* to \w+\//.test(story) && new RegExp(`^create pager-[^]*^fail .*${app}[^]*^label c\\d env=`, "m").test(story),
+  },
+  "paged-for-an-outage-that-is-over": {
+    kind: "edits",
+    finding: /^stray page: /,
+    appliesTo: (story) => /wrong key[^]*^fail [^]*^label c\d env=[^]*^create pager-/m.test(story),
+  },
 } satisfies Record<string, KnownFault>;
 
 /** The name of the known fault that a finding shows; null if it is a new one. */
