@@ -66,20 +66,15 @@ export class Fleet {
 
   constructor({ startMs, objects, git, random, timings = recordedTimings, version = "0.16" }: FleetOptions) {
     const agenda = new Agenda(startMs, random);
-    const maps = { gitRepos: new Map(), bundles: new Map(), clusters: new Map(), chartErrors: new Map() };
-    const wake = makeWake(() => this.#context);
-    this.#context = {
-      agenda,
-      objects,
-      git,
-      timings,
-      version,
-      wake,
-      allowedRepo: null,
-      strayClones: [],
-      clones: new Set(),
-      ...maps,
+    const maps = {
+      gitRepos: new Map(),
+      bundles: new Map(),
+      clusters: new Map(),
+      chartErrors: new Map(),
+      clones: new Set<string>(),
     };
+    const wake = makeWake(() => this.#context);
+    this.#context = { agenda, objects, git, timings, version, wake, allowedRepo: null, strayClones: [], ...maps };
     this.mishaps = new Mishaps(this.#context);
   }
 

@@ -213,7 +213,7 @@ export interface TargetBundle {
   readonly failed?: Rollout | undefined;
   /** True if Fleet cannot apply the commit, but every cluster has run its copy of the bundle well for the settle time. */
   readonly runsWellMeanwhile: boolean;
-  /** True if, in addition, Fleet's Job has failed, and those copies are all of the commit that last wrote the Bundle. */
+  /** True if, in addition, Fleet's Job has failed, and every cluster has the Bundle as an earlier Job wrote it. */
   readonly runsBehindJob?: boolean;
   /** The commit whose change of the bundle has not run yet, or has run only in this rollout; "" if there is none. */
   readonly changedBy: string;

@@ -54,7 +54,7 @@ function findings(state: string, { isGrouped = true, shownOn = context } = {}) {
     skewMs: 0,
     staleMaxMs: 0,
     unseenMs: 0,
-    fleet: { clusterNames: [], isHeldBack: () => false, holds: () => true },
+    fleet: { clusterNames: [], isHeldBack: () => false, holds: () => true, hasCloned: () => true },
     stages: new Map(),
   } satisfies ObservedWorld;
   return groups(world).map((it) => it.text);

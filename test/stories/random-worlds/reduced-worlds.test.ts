@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
+import { containment } from "../../../simulator/checkers/containment.ts";
 import { nothingLost } from "../../../simulator/checkers/nothing-lost.ts";
 import { statusesByApp } from "../../../simulator/checkers/statuses-by-app.ts";
 import { webhookIdentity } from "../../../simulator/checkers/webhook-identity.ts";
@@ -58,4 +59,27 @@ test("the diff of a random world's revert removes the reverted lines", () => {
   const change = push(scene, { outcome: { kind: "ok" } });
   const revert = push(scene, { outcome: null, treeOf: first.sha });
   expect(scene.repository.lines.diff(revert.sha)[0]?.patch).toBe(`-${change.sha} one\n-${change.sha} two`);
+});
+
+test("a pull request may say that it is reverted only if its lines are gone", async () => {
+  const story = [
+    "destinations apps pr",
+    "push a",
+    "start",
+    "add shop",
+    "wait 2m",
+    "merge b as 1 neverReady",
+    "wait 2m",
+    "push c reverts b",
+  ];
+  expect.assertions(2);
+  await playScenario(parseScenario(story.join("\n")), (world) => {
+    vi.spyOn(world.truth, "wasTrue").mockReturnValue(true);
+    expect(containment(world)).toEqual([]);
+    vi.spyOn(world.repositories[0]!.lines, "isWholeIn").mockReturnValue(true);
+    expect(containment(world).map((it) => it.text)).toEqual([
+      expect.stringContaining("Reverted"),
+      expect.stringContaining("Reverted"),
+    ]);
+  });
 });

@@ -33,8 +33,7 @@ interface Whole {
 /** Sums up a target's BundleDeployments by bundle. `judged` has all of them, also those that `maxOffline` leaves out. */
 export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whole): TargetBundles {
   const { scope, alarm, findings, rollout } = whole;
-  const { phase } = rollout;
-  const { view, memory, timing } = scope;
+  const [{ phase }, { view, memory, timing }] = [rollout, scope];
   const present = [...view.bundles.values()].filter((it) => !it.deleting);
   const names = new Set(present.map((it) => it.name));
   const isLeaving = ({ deployment }: JudgedDeployment) => deployment.deleting || !names.has(deployment.bundleName);
@@ -65,7 +64,6 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
       app: view.gitRepo.bundleApps?.byName.get(record.name),
       ownFiles: ownFilesOfParent(record, names),
     });
-    const runsWellMeanwhile = !isCurrent && phase === "failed" && hasRunWell(own, whole);
     let clusters: readonly BundleOnCluster[] | undefined;
     // This runs for each bundle in each verdict. An object that begins with a spread takes V8 several times as long to build.
     return {
@@ -74,8 +72,8 @@ export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whol
       phase: verdict.phase,
       alone: verdict.alone,
       failed: made === null ? undefined : bundleFailure({ own, alone: isCurrent ? alone : undefined }, whole),
-      runsWellMeanwhile,
-      runsBehindJob: runsWellMeanwhile && rollout.failure?.kind === "job" && hasReachedAll(record, own, whole),
+      runsWellMeanwhile: !isCurrent && phase === "failed" && hasRunWell(own, whole),
+      runsBehindJob: !isCurrent && runsBehindJob(record, own, whole),
       changedBy: commitOfOpenChange(own),
       record,
       isKnown,
@@ -168,10 +166,11 @@ function hasRunWell(own: readonly JudgedDeployment[], { alarm, scope }: Whole): 
   return own.length > 0 && alarm.passed(okMs + scope.timing.settleMs);
 }
 
-/** True if every cluster has applied the Bundle as it was last written, whichever commit that was. */
-function hasReachedAll(record: BundleRecord, own: readonly JudgedDeployment[], { tally }: Whole): boolean {
+/** True if Fleet's Job has failed, and every cluster has run the Bundle well as an earlier Job wrote it. */
+function runsBehindJob(record: BundleRecord, own: readonly JudgedDeployment[], whole: Whole): boolean {
+  if (whole.rollout.failure?.kind !== "job") return false;
   const hasLabel = own.every((it) => it.deployment.commit === record.commit);
-  return hasLabel && isAppliedEverywhere(own) && hasAllDeployments(record, countsByBundle(tally));
+  return hasLabel && isAppliedEverywhere(own) && hasAllDeployments(record, countsByBundle(whole.tally)) && hasRunWell(own, whole);
 }
 
 function commitOfOpenChange(own: readonly JudgedDeployment[]): string {
