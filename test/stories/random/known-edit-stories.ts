@@ -1,3 +1,4 @@
+import { drawStory } from "../edits/draw-story.ts";
 import { playStory } from "../edits/play-edits.ts";
 import type { Step, Story } from "../edits/story.ts";
 
@@ -117,6 +118,13 @@ export const shownByEdits = {
       "fail pay on c1; 16 min",
       "label c1 env=dev; 8 min",
     ],
+  },
+  "paged-again-after-a-new-target-and-a-restart": {
+    // No shorter story is known: the same acts seldom show it.
+    play: async () => (await playStory(drawStory(9_044))).findings,
+    wrong: /^repeated page: the app pay/m,
+    finding: "repeated page: the app pay, down since 15:50:15, paged us/platform at 16:00:20, 16:08:17",
+    acts: ["fail pay on c2; 15 min", "edit pager: targets [edge]; 2 min", "restart; 25 min"],
   },
   "paged-for-an-outage-that-is-over": {
     play: () =>

@@ -135,6 +135,12 @@ export const knownStoryFaults = {
     appliesTo: (story, [app]) =>
       /targets \[.* to \w+\//.test(story) && new RegExp(`^create pager-[^]*^fail .*${app}[^]*^label c\\d env=`, "m").test(story),
   },
+  "paged-again-after-a-new-target-and-a-restart": {
+    kind: "edits",
+    finding: /^repeated page: the app (\w+), [^(;]*$/,
+    appliesTo: (story, [app]) =>
+      new RegExp(`^fail .*${app}[^]*^edit pager: targets .*; [0-2](?:\\.\\d+)? min\\n.*(?:restart|is stopped)`, "m").test(story),
+  },
   "paged-for-an-outage-that-is-over": {
     kind: "edits",
     finding: /^stray page: /,
