@@ -105,7 +105,7 @@ function hasWords({ name, stages }: App, words: readonly string[]): boolean {
   const texts = stages.flatMap(({ name: stage, state, history }) => [
     `${gitRepoOf(history)} ${appAddressOf(history).bundle ?? ""} ${stage} ${searchWordsOf(state)}`,
     history.bundle?.releaseNamespace ?? "",
-    ...(history.current.versions ?? []).map(versionText),
+    ...[history.current, history.running].flatMap((it) => it?.versions ?? []).map(versionText),
     ...(history.clusters ?? []).map((it) => it.name),
   ]);
   const text = `${name} ${texts.join(" ")}`.toLowerCase();

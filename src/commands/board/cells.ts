@@ -25,7 +25,7 @@ interface Page {
 
 /** The app's line on the front page: one cell for each of its stages. */
 export function cellsOf(app: App, { isOfCluster, columnClusters }: Page): readonly StageNow[] {
-  const cells = isOfCluster ? app.stages.map(stageNow) : stagesNow(app, lackingListed);
+  const cells = isOfCluster ? app.stages.map((it) => stageNow(app.name, it)) : stagesNow(app, lackingListed);
   return cells.map((cell, index) => {
     const stage = app.stages[index] as Stage;
     const clusters = columnClusters.size === 0 ? [] : clusterNamesIn(stage).filter((it) => columnClusters.has(it));

@@ -1,4 +1,4 @@
-import { type CauseParts, causePartsOf } from "../../core/history/questions/cause-parts.ts";
+import { type CauseParts, causePartsOf, errorOf } from "../../core/history/questions/cause-parts.ts";
 import type { LeadRow } from "./lead-row.ts";
 import type { Lead, LeadGroup } from "./views.ts";
 
@@ -14,8 +14,8 @@ export function groupedByFault(rows: readonly LeadRow[]): Lead {
 
 /** An app has one row for all stages in which it looks the same. */
 function withStagesJoined(rows: readonly LeadRow[]): readonly LeadRow[] {
-  const looksOf = ({ name, address, state, before, version, cause, isUnchanged }: LeadRow) =>
-    JSON.stringify([name, address.app, address.bundle, state, before, version, cause, isUnchanged]);
+  const looksOf = ({ name, address, state, before, version, keepsVersion, cause, isUnchanged }: LeadRow) =>
+    JSON.stringify([name, address.app, address.bundle, state, before, version, keepsVersion, cause, isUnchanged]);
   return [...Map.groupBy(rows, looksOf).values()].map((same) => ({
     ...(same[0] as LeadRow),
     stages: same.flatMap((it) => it.stages),
@@ -40,7 +40,7 @@ function shownGroup(rows: readonly LeadRow[]): LeadGroup {
     }),
     count: rows.length,
     cause: (sharesOpening ? first.opening : "") + (sharesResource ? first.resource : "") + first.fault,
-    errorLines: distinct(causes.map((it) => it.resource + it.fault)),
+    errorLines: distinct(rows.map(errorOf)),
     error: distinct(listed.map((it) => it.error)).join("\n\n"),
   };
 }

@@ -66,6 +66,7 @@ function namesAndVersions({ name, stage }: AppInStage, versions: { before: Recog
   const own = objectNameOf(name);
   const before = appVersionOf(own, versions.before?.versions);
   const version = appVersionOf(own, versions.now.versions);
-  const hasMoved = version !== undefined && before?.of === version.of && before?.version !== version.version;
-  return { name: own, stages: stage.name === "" ? [] : [stage.name], before: hasMoved ? before : undefined, version };
+  const isComparable = version !== undefined && before !== undefined && before.of === version.of;
+  const moved = isComparable && (before.version === version.version ? { keepsVersion: true as const } : { before });
+  return { name: own, stages: stage.name === "" ? [] : [stage.name], version, ...moved };
 }

@@ -32,7 +32,7 @@ export function rolloutView(own: PageStage, address: Address, led: readonly Page
   return {
     kind: "rollout",
     appName: name,
-    stage: stageNow(stage),
+    stage: stageNow(name, stage),
     lead: rolloutLead(led.flatMap((it) => rolloutIn(it, address))),
     appNames: appNamesIn(own, rollout),
     commit,

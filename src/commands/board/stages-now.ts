@@ -2,6 +2,7 @@ import { type App, gitRepoOf, type Stage } from "../../core/history/questions/ap
 import { lackingIn } from "../../core/history/questions/lacking.ts";
 import { remarkOn, withOwnVersions } from "../../core/history/questions/on-cluster.ts";
 import { fewClustersOf } from "../../core/history/questions/stage-names.ts";
+import { findWhatRuns } from "../../core/history/questions/what-runs.ts";
 import { titleOf } from "../../core/history/recognised.ts";
 import type { PastRollout, RolloutHistory } from "../../core/history/rollout-history.ts";
 import type { Address } from "./address.ts";
@@ -14,23 +15,23 @@ export function stagesNow(app: App, listedMax: number): readonly StageNow[] {
   const lacking = new Map(lackingIn(app).map((it) => [it.to, it]));
   return app.stages.map((stage) => {
     const found = lacking.get(stage);
-    if (found === undefined) return stageNow(stage);
+    if (found === undefined) return stageNow(app.name, stage);
     const { from, changes, versions, isComplete } = found;
     const count = changes.length + (versions?.length ?? 0);
     const listed = { changes: changes.slice(0, listedMax), versions: versions?.slice(0, listedMax) };
     return {
-      ...stageNow(stage),
+      ...stageNow(app.name, stage),
       ...((count > 0 || !isComplete) && { lacks: { from: from.name, count, ...listed, isComplete } }),
     };
   });
 }
 
-/** It leaves `rollouts` alone, which are unpacked only when they are read. */
-export function stageNow(stage: Stage): StageNow {
+/** It reads the `rollouts` of no healthy stage, because they are unpacked only when they are read. */
+export function stageNow(appName: string, stage: Stage): StageNow {
   const { name, history, state, present, trouble, unseenSinceMs, onCluster } = stage;
   const { target, gate } = history;
-  const { clusters: _stored, groups: _groups, causeFields: _fields, ...current } = withOwnVersions(history.current, stage);
-  const running = onCluster === undefined ? history.running : onCluster.runs;
+  const { clusters: _stored, groups: _groups, ...current } = withOwnVersions(history.current, stage);
+  const { runs: running, pending } = findWhatRuns(appName, stage);
   // A cluster that was left out may have neither the commit's versions nor its change.
   const isLeftOut = onCluster !== undefined && running === undefined && current.state === "deployed";
   const recognised = isLeftOut ? { title: "", versions: undefined, lastChange: undefined } : { title: titleOf(current, history) };
@@ -52,6 +53,7 @@ export function stageNow(stage: Stage): StageNow {
       running && running !== history.current
         ? { ...withOwnVersions(running, stage), groups: undefined, title: titleOf(running, history) }
         : undefined,
+    pending,
     gate,
     remark: remarkOn(stage) || undefined,
     silentCount: stage.silent?.length,

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { busyWeeks } from "../../../test/support/samples/busy-weeks.ts";
 import { commonLayout } from "../../../test/support/samples/common-layout.ts";
+import { sampleFailedChange } from "../../../test/support/samples/failed-change.ts";
 import { oneCluster } from "../../../test/support/samples/large-layouts.ts";
 import {
   firstRolloutMs,
@@ -205,4 +206,8 @@ test("a GitRepo that is stuck gets one warning, though all its bundles are deplo
   const stuck = { state: "waiting", cause: "Paused" } as const;
   const histories = commonLayout(firstRolloutMs, { isCalm: true }).map((it) => ({ ...it, current: { ...it.current, ...stuck } }));
   expect(shown({}, ...histories)).toMatchObject({ caveats: [{ text: "platform is waiting: Paused" }] });
+});
+
+test("the filter finds an app by the version that still runs after a failure", () => {
+  expect((shown({ find: "2.4.1" }, sampleFailedChange()) as BoardView).apps).toHaveLength(1);
 });

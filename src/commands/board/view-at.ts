@@ -111,7 +111,7 @@ function listed(
   const { failure: whole, lastChange } = rollout;
   const { author } = lastChange ?? rollout;
   const title = lastChange === undefined ? plainTitle(rollout) : `${numberText(lastChange)} ${plainTitle(lastChange)}`.trim();
-  const failure = whole && { sinceMs: whole.sinceMs, untilMs: whole.untilMs, cause: whole.cause };
+  const failure = whole && { sinceMs: whole.sinceMs, untilMs: whole.untilMs, cause: whole.cause, causeFields: whole.causeFields };
   const times = { startedMs, endedMs, deployedMs, removedMs };
   return {
     commit,

@@ -13,6 +13,7 @@ import type {
 import type { ExplanationByCluster } from "../explain/explanation-by-cluster.ts";
 import type { Writers } from "../history-writers.ts";
 import type { Address } from "./address.ts";
+import type { PendingChange } from "../../core/history/questions/what-runs.ts";
 import type { Block } from "../../core/history/questions/blocks.ts";
 
 /** What the page gets from `view.json`. A view holds only what it shows, because all histories together are many megabytes. */
@@ -69,7 +70,9 @@ export interface StageNow
   /** The titles are those of the stage's last change. The stored counts are left out, because they are not the present ones. */
   readonly current: Omit<CurrentCommit, "clusters">;
   readonly running?: RunningCommit | undefined;
-  /** Only on the front page: the app's version, with its owner. Absent if none is known. */
+  /** Set while `current` has not reached every cluster. */
+  readonly pending?: PendingChange | undefined;
+  /** Only on the front page: the app's version in `current`, with its owner. Absent if none is known. */
   readonly ownVersion?: AppVersion | undefined;
   /** Only on the front page: set if the stage has not changed since the history began. */
   readonly isAsFirstSeen?: true | undefined;
@@ -127,6 +130,8 @@ export interface LeadApp {
   readonly sinceMs?: number | undefined;
   readonly before?: AppVersion | undefined;
   readonly version?: AppVersion | undefined;
+  /** Set if the change left `version` alone, so that `state` is not that of the version. */
+  readonly keepsVersion?: true | undefined;
   /** What its cause says beyond that of its group, such as its resource and its clusters. */
   readonly detail: string;
   /** Set on a rollout's page for an app that the rollout did not change. */

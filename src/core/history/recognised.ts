@@ -1,3 +1,4 @@
+import type { AppVersion } from "../app/version.ts";
 import { valuesRemark } from "../fleet/values-remark.ts";
 import type { CurrentCommit, LastChange, Recognised, RolloutHistory, Version } from "./rollout-history.ts";
 
@@ -30,6 +31,11 @@ export function numberText({ number, url }: Pick<LastChange, "number" | "url">):
 /** The name of an image or a chart without its registry, which often differs between stages. */
 export function shortName({ name }: Pick<Version, "name">): string {
   return name.split(/[/ ]/).at(-1) ?? "";
+}
+
+/** `2.4.1`, or `chart 1.2.0` for a version that is not the app's own. */
+export function appVersionText({ of, version }: AppVersion): string {
+  return of === undefined ? version : `${of} ${version}`;
 }
 
 /** A pin is `v2`, a chart `chart shop 1.2.0`, and an image `web:1.2.0`. */

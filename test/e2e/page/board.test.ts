@@ -107,14 +107,17 @@ describe("the board, in a browser and below a prefix", () => {
   test("has trouble first, the versions, the last change, what a stage lacks, and the gate's time", async () => {
     await open(views.board);
     await shows(".app h2", "hostile shop payments search postgres website");
-    await shows(".cell", /2\.13\.0 on staging lacks 1 gate \d h Failed 2\.12\.0 on production lacks 4/);
+    await shows(".cell", /2\.13\.0 on staging lacks 1 gate \d h last deployed 2\.9\.0 2\.12\.0 failed on production lacks 4/);
     await open(views.app);
     const shop = ".stage";
     await shows(
       `${shop}:nth-child(2)`,
       /^staging shop: ?2\.13\.0 Deployed .* 1\/1 ready #414 Retry .* by octocat Gate opens in \d h/,
     );
-    await shows(`${shop}:nth-child(3)`, /^production shop: ?2\.12\.0 Failed .* Lacks 4 changes of staging #414 /);
+    await shows(
+      `${shop}:nth-child(3)`,
+      /^production Last deployed: shop: ?2\.9\.0 .* 2\.12\.0 failed .* Lacks 4 changes of staging #414 /,
+    );
     await shows("#lead", /^shop 2\.9\.0 → 2\.12\.0 Failed on production .*field is immutable/);
     await open("?app=search");
     await shows(".stages", /Bump search to 5.5.0 by renovate\[bot\].* Lacks 1 version of staging search:5.5.0 \(runs 5.4.0\)/);
@@ -144,11 +147,11 @@ describe("the board, in a browser and below a prefix", () => {
       /^production [\d.]+ a week .* 60 s .* 29 % 2 of 7 rollouts \d+ h after a failure$/,
     );
     await expect.poll(() => page.locator(".lane a").count()).toBe(35);
-    await shows("#rollouts h2", "35 rollouts");
+    await shows("#rollouts h2", "20 rollouts");
     await page.getByRole("link", { name: "24 hours" }).click();
-    await shows("#rollouts h2", "3 rollouts");
+    await shows("#rollouts h2", "2 rollouts");
     await page.goBack();
-    await shows("#rollouts h2", "35 rollouts");
+    await shows("#rollouts h2", "20 rollouts");
     await page.locator(".lane:last-of-type a").last().click();
     await page.getByText("Fleet's whole message").click();
     await shows("#lead pre", 'cannot patch "web" with kind Deployment');

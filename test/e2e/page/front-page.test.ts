@@ -7,6 +7,7 @@ import { startSampleBoard, writeHistories } from "../../support/samples/board.ts
 import { commonLayout } from "../../support/samples/common-layout.ts";
 import { oneCluster, threeStages } from "../../support/samples/large-layouts.ts";
 import { sampleCommit, sampleHistory, samplePastRollout } from "../../support/samples/rollout-history.ts";
+import { sampleFailedChange } from "../../support/samples/failed-change.ts";
 import { startChromium } from "./chromium.ts";
 import { findCrampedTexts, findPoorContrast } from "./looks.ts";
 import { release, startShop } from "../../stories/mishaps/world.ts";
@@ -53,7 +54,9 @@ test("among a hundred apps trouble comes first with its cause, and stages line u
   expect(await textsOf("h1 > .bad")).toEqual(["1 of 105 apps needs attention"]);
   const lines = await textsOf(".app");
   expect(lines).toHaveLength(102);
-  expect(lines[0]).toMatch(/^shop.*#413.*Failed on production.*Last deployed: shop:2\.9\.0.*lisbon.*field is immutable/);
+  expect(lines[0]).toMatch(
+    /^shop.*last deployed 2\.9\.0 2\.12\.0 failed.*#413.*Failed on production.*lisbon.*field is immutable.*2\.12\.0 is ready on 2 of 3 clusters/,
+  );
   for (const [colorScheme, width] of [
     ["light", 1_280],
     ["dark", 390],
@@ -91,7 +94,7 @@ test("on a phone, the pages of an alert and of a status begin with the failing a
     await page.setViewportSize({ width: 390, height: 700 });
     const text = await page.locator("main").innerText();
     expect(text.match(/field is immutable/g), query).toHaveLength(1);
-    expect(text.split("field is immutable")[0]).toMatch(/pay\s+1\s+Failed on prod/);
+    expect(text.split("field is immutable")[0]).toMatch(/pay\s+1\s+A change failed on prod/);
     expect(text.split("field is immutable")[0]).not.toMatch(/cart|wiki/);
     expect(text).not.toContain("house-apps-pay");
     expect((await edgesOf("#lead", "bottom"))[0]).toBeLessThan(700);
@@ -185,7 +188,7 @@ test("the timeline shows versions, also of a rollout that kept its version, and 
   );
   const history = sampleHistory({ rollouts });
   await open([{ ...history, current: { ...history.current, versions: rollouts[0]?.versions } }], "?app=Shop");
-  await expect.poll(() => textsOf(".lane :is(.newest, .ran text)")).toEqual(["Failed: web:2", "web:1", "web:1"]);
+  await expect.poll(() => textsOf(".lane :is(.newest, .ran text)")).toEqual(["web 2 failed", "web 1", "web 1"]);
 });
 
 test("apps of one name are told apart, and that name offers both", async () => {
@@ -214,4 +217,27 @@ test("a blocked GitRepo stands above its healthy apps, with the cause and the ch
   expect([await textsOf("#caveats"), await page.evaluate(findPoorContrast)]).toEqual([[], []]);
   expect((await textsOf(".app")).join()).not.toContain("503");
   await expectToFit();
+});
+
+test("what runs comes first, a failed change stands beside it, and two stages share its error and its row", async () => {
+  await open(["staging", "prod"].map((target, targetIndex) => ({ ...sampleFailedChange({ target }), targetIndex })));
+  expect(await textsOf(".cell > :is(.version, .mark)")).toEqual(["2.4.1", "2.5.0 failed", "2.4.1", "2.5.0 failed"]);
+  expect(await textsOf(".cause")).toEqual([expect.stringMatching(/immutable \(on staging-1; on prod-1\)$/)]);
+  await expectToFit();
+  await page.getByRole("link", { name: "web", exact: true }).click();
+  await expect.poll(() => textsOf("#rollouts h2")).toEqual(["2 rollouts"]);
+  expect((await textsOf(".stage"))[0]).toMatch(/2\.4\.1.*Show prices.*2\.5\.0 failed.*Rename the labels/);
+  await page.locator("#rollouts a", { hasText: "Rename the labels" }).click();
+  await page.locator("#times").waitFor();
+  expect(await page.locator("main").innerText()).toMatch(/^(?!.*Not known).*2\.4\.1 → 2\.5\.0/s);
+});
+
+test("a failed change that leaves the version alone does not colour that version", async () => {
+  await open([sampleFailedChange({ version: "2.4.1" })]);
+  expect(await textsOf(".cell > :is(.version, .mark)")).toEqual(["2.4.1", "A change failed"]);
+  const backgroundOf = (place: string) => page.locator(place).evaluate((it) => getComputedStyle(it).backgroundColor);
+  expect(await backgroundOf(".cell")).toBe("rgba(0, 0, 0, 0)");
+  await page.getByRole("link", { name: "web", exact: true }).click();
+  await expect.poll(() => textsOf(":is(#lead, .stage) .mark")).toEqual(["A change failed", "A change failed"]);
+  expect(await backgroundOf(".stage")).toBe("rgba(0, 0, 0, 0)");
 });

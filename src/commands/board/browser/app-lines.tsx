@@ -1,4 +1,5 @@
 import { helmOpNameOf, objectNameOf } from "../../../core/fleet/helm-op.ts";
+import { errorOf, joinCauses } from "../../../core/history/questions/cause-parts.ts";
 import { listNames } from "../../../core/message/sentences/names.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
@@ -7,8 +8,8 @@ import type { BoardView, ListedApp, StageNow } from "../views.ts";
 import { Cell, looksOf } from "./cell.tsx";
 import { Caveats } from "./headline.tsx";
 import { needsAttention, toneOf, wordOf } from "./marks.tsx";
-import { LastChange, LastDeployed, Standing } from "./stage.tsx";
-import { counted, Time } from "./texts.tsx";
+import { LastChange, Standing } from "./stage.tsx";
+import { counted, Since, Time } from "./texts.tsx";
 import { Blocks } from "./blocks.tsx";
 
 /** The apps of a page, one line each. Those in trouble come before all others, whichever table they belong to. */
@@ -38,7 +39,7 @@ export function AppLines({ view: { apps, caveats, blocks } }: { view: BoardView 
           <div class="apps">{drawn(only((it) => it.isFolded === true))}</div>
         </details>
       )}
-      {apps.some((app) => app.stages.some((it) => it.ownVersion?.isSetInValues)) && (
+      {apps.some((app) => app.stages.some((it) => it.ownVersion?.isSetInValues ?? it.pending?.deployed?.isSetInValues)) && (
         <p class="soft" id="footnote">
           * Set in values. The chart may not read that key.
         </p>
@@ -86,7 +87,7 @@ function Line({ app, columns, place }: { app: ListedApp; columns: readonly Colum
       ? grouped(stages, looksOf)
       : columns.map(({ key }) => stages.filter((_, index) => own[index]?.key === key));
   const isExplained = (it: StageNow) => needsAttention(it.state) || (it.state === "deploying" && causeOf(it) !== "");
-  const causes = grouped(stages.filter(isExplained), (it) => `${it.state} ${causeOf(it)}`);
+  const causes = grouped(stages.filter(isExplained), (it) => `${it.state} ${causeOf(it, errorOf(it.current))}`);
   causes.sort(([one], [other]) => Number(toneOf(other.state) === "bad") - Number(toneOf(one.state) === "bad"));
   const startOf = (same: Alike) => cells.findIndex((cell) => cell.some((it) => same.includes(it))) / cells.length;
   return (
@@ -140,9 +141,9 @@ function grouped(stages: readonly StageNow[], keyOf: (stage: StageNow) => string
   return [...groups.values()];
 }
 
-function causeOf({ state, current, trouble, remark = "" }: StageNow): string {
+function causeOf({ state, current, trouble, remark = "" }: StageNow, cause = current.cause): string {
   if (state === "unknown") return "No Notification keeps this history any more";
-  const known = [current.cause, trouble, state === "silent" && `It was deployed, but its clusters are ${remark}`]
+  const known = [cause, trouble, state === "silent" && `It was deployed, but its clusters are ${remark}`]
     .filter(Boolean)
     .join(". ");
   return known || (state === "unready" ? "It was deployed, but Fleet does not count every cluster as ready now" : "");
@@ -160,15 +161,18 @@ function Cause({ stages, start }: { stages: Alike; start: number }) {
           {wordOf(stage.state)}
           {names.length > 0 && ` on ${listNames(names, names.length)}`}
         </strong>
-        {stages.length === 1 && (
-          <>
-            <Standing stage={stage} />
-            <LastDeployed stage={stage} />
-            {stage.remark && <span class="soft">{stage.remark}</span>}
-          </>
+        {stages.length === 1 && <Standing stage={stage} />}
+        {stages.length > 1 && stage.state === current.state && (
+          <span class="soft">
+            <Since ms={Math.min(...stages.map((it) => it.current.sinceMs))} />
+          </span>
         )}
       </div>
-      <p class="cause">{causeOf(stage)}</p>
+      <p class="cause">{causeOf(stage, joinCauses(stages.map((it) => it.current)))}</p>
+      {stages.map((it) => {
+        const text = [it.pending?.caveat, it.remark].filter(Boolean).join("; ");
+        return text && <p class="soft">{stages.length === 1 ? text : `${it.name}: ${text}`}</p>;
+      })}
       {stage.hasRemedy && (
         <a href={linkTo({ app, bundle, target, commit: troubledCommit })}>How to let Fleet ignore these fields</a>
       )}

@@ -1,6 +1,7 @@
 import { duration } from "../../explain/duration.ts";
 import { type Address, linkTo, periods } from "../address.ts";
 import type { AppStage, AppView, ListedRollout } from "../views.ts";
+import { groupRollouts } from "../rollout-rows.ts";
 import { Mark } from "./marks.tsx";
 import { Stages } from "./stage.tsx";
 import { counted, Outside, Section, Sha, Time, Versions } from "./texts.tsx";
@@ -100,11 +101,8 @@ function rate(perDay: number): string {
 }
 
 function Rollouts({ view: { stages, lead } }: { view: AppView }) {
-  const isInLead = ({ untilMs, cause }: NonNullable<ListedRollout["failure"]>) =>
-    untilMs === undefined && isSaidInLead(cause, lead);
-  const rows = stages
-    .flatMap(({ name, rollouts }) => rollouts.map((rollout) => ({ name, ...rollout })))
-    .toSorted((one, other) => other.startedMs - one.startedMs);
+  const isInLead = ({ failure }: ListedRollout, cause: string) => failure?.untilMs === undefined && isSaidInLead(cause, lead);
+  const rows = groupRollouts(stages);
   const knownSinceMs = Math.max(...stages.map((it) => it.knownSinceMs));
   const known = (
     <span class="soft">
@@ -122,27 +120,41 @@ function Rollouts({ view: { stages, lead } }: { view: AppView }) {
           </tr>
         </thead>
         <tbody>
-          {rows.map((it) => (
-            <tr key={`${it.name} ${it.startedMs} ${it.commit}`}>
+          {rows.map(({ first: it, stages: own, causes, tookMs }) => (
+            <tr key={`${own[0]?.name} ${it.startedMs} ${it.commit}`}>
               <td class="tight">
                 <Mark state={it.outcome} />
               </td>
-              {stages.length > 1 && <td class="tight">{it.name}</td>}
+              {stages.length > 1 && (
+                <td class="names">
+                  {own.map(({ name, address }) => [
+                    <a key={name} href={linkTo(address)}>
+                      {name}
+                    </a>,
+                    " ",
+                  ])}
+                </td>
+              )}
               <td class="wide">
                 <a class="commit" href={linkTo(it.address)}>
                   <Sha commit={it.commit} /> {it.rolledBackFrom !== undefined && "Back to: "}
                   <bdi>{it.title}</bdi>
                 </a>
                 <Versions versions={it.versions} />
-                {it.failure && !isInLead(it.failure) && <p class="cause bad">{it.failure.cause}</p>}
+                {causes.map(
+                  (cause) =>
+                    !isInLead(it, cause) && (
+                      <p key={cause} class="cause bad">
+                        {cause}
+                      </p>
+                    ),
+                )}
               </td>
               <td class="soft author">{it.author}</td>
               <td class="tight soft">
                 <Time ms={it.startedMs} />
               </td>
-              <td class="tight soft">
-                {it.wasFound === true ? "ran already" : it.endedMs !== undefined && duration(it.endedMs - it.startedMs)}
-              </td>
+              <td class="tight soft">{it.wasFound === true ? "ran already" : it.endedMs !== undefined && duration(tookMs)}</td>
             </tr>
           ))}
         </tbody>

@@ -4,13 +4,14 @@ import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
 import type { StageNow } from "../views.ts";
 import { Mark, toneOf, wordOf } from "./marks.tsx";
-import { lacksText } from "./stage.tsx";
+import { lacksText, pendingText } from "./stage.tsx";
 
 /** Equal for stages that one cell can stand for. */
-export function looksOf({ state, current, unseenSinceMs, trouble, remark, gate }: StageNow): string {
+export function looksOf({ state, current, pending, unseenSinceMs, trouble, remark, gate }: StageNow): string {
   return JSON.stringify([
     state,
     current.versions?.map(versionText) ?? current.commit,
+    pending,
     unseenSinceMs,
     trouble,
     remark,
@@ -27,51 +28,60 @@ export function Cell({ stages }: { stages: readonly StageNow[] }) {
         –
       </span>
     );
-  const { state, current, bundle, target, unseenSinceMs, troubledCommit = current.commit } = stage;
+  const { state, current, pending, bundle, target, unseenSinceMs, troubledCommit = current.commit } = stage;
   const hasEnded = state === "removed" || state === "unknown";
   const versions = hasEnded ? [] : (current.versions ?? []);
   const names = stages.map((it) => it.name).join(", ");
   const isOne = stages.length === 1;
   return (
     <a
-      class={`cell ${toneOf(state)} ${unseenSinceMs === undefined ? "" : "unseen"}`}
+      class={`cell ${toneOf(state)} ${pending?.deployed ? "split" : ""} ${unseenSinceMs === undefined ? "" : "unseen"}`}
       href={linkTo({ app: stage.app, bundle, ...(isOne && { target, commit: troubledCommit }) })}
       title={[`${names && `${names}: `}${wordOf(state)}`, ...versions.map(versionText), ...(isOne ? detailsOf(stage) : [])].join(
         "\n",
       )}
     >
-      <StateAndVersion state={state} shown={hasEnded ? undefined : stage.ownVersion} />
+      <StateAndVersion stage={stage} shown={hasEnded ? undefined : stage.ownVersion} />
       <span class="stage-name">{names && `on ${stages.length > 2 ? `${stages.length} stages` : names}`}</span>
       {!hasEnded && <Hints stage={stages.find((it) => it.lacks?.count) ?? stage} />}
     </a>
   );
 }
 
-function StateAndVersion({ state, shown }: { state: StageNow["state"]; shown: StageNow["ownVersion"] }) {
+function StateAndVersion({ stage, shown }: { stage: StageNow; shown: StageNow["ownVersion"] }) {
+  const { state, pending } = stage;
+  if (pending?.deployed ?? pending?.version)
+    return (
+      <>
+        {pending.caveat && <small>last deployed </small>}
+        {pending.deployed && <Version shown={pending.deployed} />} <Mark state={state} text={pendingText(stage)} />
+      </>
+    );
   return (
     <span class="runs">
       <Mark state={state} text="" />
-      <span class={shown === undefined && state !== "deploying" ? "word" : "spoken"}>{wordOf(state)}</span>
-      {shown?.of && <small class="owner">{shown.of} </small>}
-      {shown && (
-        <strong class="version">
-          {shown.version.split(/(?=[+@])/).flatMap((part, index) => (index === 0 ? part : [<wbr key={index} />, part]))}
-          {shown.isSetInValues && "*"}
-        </strong>
-      )}
+      <span class={shown === undefined ? "word" : "spoken"}>{wordOf(state)}</span>
+      {shown && <Version shown={shown} />}
     </span>
+  );
+}
+
+function Version({ shown }: { shown: NonNullable<StageNow["ownVersion"]> }) {
+  return (
+    <>
+      {shown.of && <small class="owner">{shown.of} </small>}
+      <strong class="version">
+        {shown.version.split(/(?=[+@])/).flatMap((part, index) => (index === 0 ? part : [<wbr key={index} />, part]))}
+        {shown.isSetInValues && "*"}
+      </strong>
+    </>
   );
 }
 
 function Hints({ stage }: { stage: StageNow }) {
   const { state, lacks, gate, trouble, remark } = stage;
   const leftMs = (gate?.opensAtMs ?? 0) - Date.now();
-  if (state === "deploying")
-    return (
-      <small class="hint busy" aria-hidden="true">
-        deploying
-      </small>
-    );
+  if (state === "deploying") return null;
   const isDeployed = state === "deployed";
   return (
     <>

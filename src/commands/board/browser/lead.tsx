@@ -36,7 +36,9 @@ function Group({ group: { apps, count, cause, error } }: { group: LeadGroup }) {
   );
 }
 
-function Line({ app: { name, address, state, stages, sinceMs, before, version, detail, isUnchanged } }: { app: LeadApp }) {
+function Line({ app }: { app: LeadApp }) {
+  const { name, address, state, stages, sinceMs, before, version, keepsVersion, detail, isUnchanged } = app;
+  const outcome = state === "failed" && keepsVersion && version ? "A change failed" : wordOf(state);
   return (
     <div>
       <p class="row">
@@ -51,10 +53,7 @@ function Line({ app: { name, address, state, stages, sinceMs, before, version, d
             {valuesRemark(version)}
           </span>
         )}
-        <Mark
-          state={state}
-          text={stages.length === 0 ? wordOf(state) : `${wordOf(state)} on ${listNames(stages, stages.length)}`}
-        />
+        <Mark state={state} text={stages.length === 0 ? outcome : `${outcome} on ${listNames(stages, stages.length)}`} />
         {sinceMs !== undefined && (
           <span class="soft">
             <Since ms={sinceMs} />

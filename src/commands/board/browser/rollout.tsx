@@ -26,9 +26,11 @@ export function Rollout({ view }: { view: RolloutView }) {
       {rollout && (
         <div class="halves">
           {helmOpNameOf(parseSourceName(stage.app)?.name ?? "") === null && <PullRequests rollout={rollout} />}
-          <Section id="changes" title="Changes since the last success">
-            {rollout.changes ? <Bundles changes={rollout.changes} appNames={appNames} /> : <p class="soft">Not known.</p>}
-          </Section>
+          {rollout.changes && (
+            <Section id="changes" title="Changes since the last success">
+              <Bundles changes={rollout.changes} appNames={appNames} />
+            </Section>
+          )}
         </div>
       )}
       {view.isCurrent && <Clusters key={`${stage.app} ${stage.target}`} view={view} commit={commit} />}

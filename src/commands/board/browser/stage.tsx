@@ -1,10 +1,8 @@
-import { shortSha } from "../../../core/message/sentences/names.ts";
-import { numberText, plainTitle, versionText } from "../../../core/history/recognised.ts";
-import type { Recognised } from "../../../core/history/rollout-history.ts";
+import { appVersionText, numberText, plainTitle, versionText } from "../../../core/history/recognised.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
 import type { Lead, StageNow } from "../views.ts";
-import { Mark, toneOf } from "./marks.tsx";
+import { Mark, toneOf, wordOf } from "./marks.tsx";
 import { counted, fullText, Outside, Sha, Since, Time, Versions } from "./texts.tsx";
 import { isSaidInLead } from "../said-in-lead.ts";
 
@@ -21,21 +19,21 @@ export function Stages({ stages, lead }: { stages: readonly StageNow[]; lead: Le
 
 /** The cause of a stage is in the lead. */
 function Stage({ stage, lead }: { stage: StageNow; lead: Lead }) {
-  const { name, state, trouble, unseenSinceMs, current, gate, lacks, remark } = stage;
+  const { name, state, trouble, unseenSinceMs, current, pending, gate, lacks, remark } = stage;
   const { commit } = current;
   const hasEnded = state === "removed" || state === "unknown";
   return (
-    <li class={`stage ${toneOf(state)} ${unseenSinceMs === undefined ? "" : "unseen"}`}>
+    <li class={`stage ${toneOf(state)} ${pending ? "split" : ""} ${unseenSinceMs === undefined ? "" : "unseen"}`}>
       <p class="stage-name">{name}</p>
-      {!hasEnded && <Versions {...current} listedMax={Infinity} />}
+      {pending ? <Deployed stage={stage} /> : !hasEnded && <Versions {...current} listedMax={Infinity} />}
       <p class="row">
-        <Mark state={state} />
+        <Mark state={state} text={pendingText(stage)} />
         <Standing stage={stage} />
       </p>
       <LastChange stage={stage} />
       {trouble && !isSaidInLead(trouble, lead) && <p class="cause trouble">{trouble}</p>}
       {remark && <p class="soft">{remark}</p>}
-      <LastDeployed stage={stage} />
+      {pending?.caveat && <p class="soft">{pending.caveat}</p>}
       {gate !== undefined && state !== "unknown" && <Gate gate={gate} commit={commit} />}
       {lacks !== undefined && <Lacks lacks={lacks} />}
     </li>
@@ -52,15 +50,23 @@ export function Standing({ stage: { state, current, present } }: { stage: StageN
   );
 }
 
-export function LastDeployed({ stage: { app, bundle, target, current, running } }: { stage: StageNow }) {
-  if (running === undefined || running.commit === current.commit) return null;
+/** The state, as that of the change which has not reached every cluster: "2.5.0 failed". */
+export function pendingText({ state, pending: { deployed, version } = {} }: StageNow): string {
+  if (version !== undefined)
+    return `${appVersionText(version)}${version.isSetInValues ? "*" : ""} ${wordOf(state).toLowerCase()}`;
+  return deployed !== undefined && state === "failed" ? "A change failed" : wordOf(state);
+}
+
+function Deployed({ stage: { app, bundle, target, running, pending } }: { stage: StageNow }) {
+  if (running === undefined) return null;
   return (
-    <p class="commit soft">
-      Last deployed:{" "}
-      <a href={linkTo({ app, bundle, target, commit: running.commit })} title={running.title}>
-        <code class="sha">{versionsNotIn(running, current) || shortSha(running.commit)}</code>
+    <>
+      {pending?.caveat && <p class="soft">Last deployed:</p>}
+      <Versions {...running} listedMax={Infinity} />
+      <a class="commit" href={linkTo({ app, bundle, target, commit: running.commit })} title={running.title}>
+        <Sha commit={running.commit} /> <bdi>{running.title}</bdi>
       </a>
-    </p>
+    </>
   );
 }
 
@@ -91,14 +97,6 @@ export function LastChange({ stage: { app, bundle, target, current, troubledComm
       )}
     </>
   );
-}
-
-function versionsNotIn({ versions = [] }: Recognised, other: Recognised): string {
-  const others = new Set(other.versions?.map(versionText));
-  return versions
-    .filter((it) => !others.has(versionText(it)))
-    .map(fullText)
-    .join(", ");
 }
 
 /** Only Signalman opens a gate. A time that has gone by in the browser does not. */

@@ -2,14 +2,16 @@ import { type ScaleTime, scaleTime } from "d3-scale";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { ownerOf } from "../../../core/app/version.ts";
 import { objectNameOf } from "../../../core/fleet/helm-op.ts";
+import { valuesRemark } from "../../../core/fleet/values-remark.ts";
 import { shortSha } from "../../../core/message/sentences/names.ts";
 import { versionText } from "../../../core/history/recognised.ts";
 import type { Recognised } from "../../../core/history/rollout-history.ts";
 import { linkTo } from "../address.ts";
+import { pendingText } from "./stage.tsx";
 import { tellingFirst } from "../telling-versions.ts";
 import type { AppStage, AppView, ListedRollout } from "../views.ts";
 import { Glyph, Mark, wordOf } from "./marks.tsx";
-import { counted, fullText, timeText } from "./texts.tsx";
+import { fullText, timeText } from "./texts.tsx";
 
 /** Pixels. A lane has the stage's name, a row of symbols, and a band. */
 const lane = { height: 84, symbolsAt: 22, bandAt: 44, bandHeight: 26 };
@@ -31,11 +33,15 @@ export function Timeline({ view }: { view: AppView }) {
   const { stages, fromMs } = view;
   const x = scaleTime([fromMs, Date.now()], [margin, width - margin]).clamp(true);
   const height = stages.length * lane.height;
-  const label = `Timeline of ${counted(stages.flatMap((it) => it.rollouts).length, "rollout")}. The table below lists them.`;
   return (
     <div ref={frame} class="timeline">
       {width > 0 && (
-        <svg width={width} height={height + axisHeight} role="img" aria-label={label}>
+        <svg
+          width={width}
+          height={height + axisHeight}
+          role="img"
+          aria-label="Timeline of the rollouts. The table below lists them."
+        >
           <Patterns />
           <Axis x={x} width={width} height={height} />
           {stages.map((stage, index) => (
@@ -152,15 +158,17 @@ function labelsOf(
   const former = new Set(before.versions?.map(versionText));
   const version = versions.find((it) => !former.has(versionText(it))) ?? versions[0];
   if (version === undefined) return [shortSha(rollout.commit)];
-  return [fullText(version), `${ownerOf(objectNameOf(app), version)} ${version.version}`.trimStart()];
+  const label = `${ownerOf(objectNameOf(app), version)} ${version.version}`.trimStart();
+  return [label + valuesRemark(version), label];
 }
 
 /** The newest band is often too short for a label, and a version that failed has no band. */
 function Newest({ stage, x, app }: LaneProps & { app: string }) {
-  const { name, state, current } = stage;
+  const { name, state, current, pending } = stage;
   const [start = 0, end = 0] = x.range();
   if (state === "removed" || state === "unknown") return null;
-  const labels = labelsOf(current, { stage, app }).map((it) => (state === "deployed" ? it : `${wordOf(state)}: ${it}`));
+  const withState = (label: string) => (state === "deployed" ? label : `${wordOf(state)}: ${label}`);
+  const labels = pending ? [pendingText(stage)] : labelsOf(current, { stage, app }).map(withState);
   return (
     <text class="newest" x={end} y={14}>
       {labels.find((it) => widthOf(name) + widthOf(it) < end - start)}

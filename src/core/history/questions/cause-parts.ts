@@ -23,3 +23,17 @@ export function causePartsOf({ cause, causeFields }: StoredCause): CauseParts {
   const resource = resourceAtStart.exec(error)?.[0] ?? "";
   return { opening: cause.slice(0, -end.length), resource, fault: error.slice(resource.length), places };
 }
+
+/** Equal for the causes of stages that fail with the same error, whenever and on whichever clusters. */
+export function errorOf(cause: StoredCause): string {
+  const { resource, fault } = causePartsOf(cause);
+  return resource + fault;
+}
+
+/** One line for causes that have the same error, with the clusters of all. */
+export function joinCauses(causes: readonly StoredCause[]): string {
+  const parts = causes.map(causePartsOf);
+  const { opening = "", resource = "", fault = "" } = parts[0] ?? {};
+  const places = [...new Set(parts.map((it) => it.places))].filter(Boolean).join("; ");
+  return (parts.every((it) => it.opening === opening) ? opening : "") + resource + fault + inBrackets(places);
+}

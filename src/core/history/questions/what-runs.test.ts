@@ -1,0 +1,50 @@
+import { expect, test } from "vitest";
+import { type FailedChange, sampleFailedChange } from "../../../../test/support/samples/failed-change.ts";
+import { samplePastRollout } from "../../../../test/support/samples/rollout-history.ts";
+import type { RolloutHistory } from "../rollout-history.ts";
+import { appsOf } from "./apps.ts";
+import { contentsOf } from "./on-cluster.ts";
+import { nothingPresent } from "./present.ts";
+import { findWhatRuns } from "./what-runs.ts";
+
+const pendingIn = (history: RolloutHistory) => findWhatRuns("web", appsOf([history])[0]!.stages[0]!).pending;
+const versions = { deployed: { version: "2.4.1" }, version: { version: "2.5.0" } };
+const doubt = "2.4.1 may no longer run on every cluster";
+
+test.each<[string, FailedChange, string | undefined]>([
+  ["the API server rejects the workload", {}, undefined],
+  ["Helm cannot build the release", { error: 'no matches for kind "Nothing" in version "v1"' }, undefined],
+  ["a template fails", { error: "execution error at (web/templates/x.yaml:1:3): no host" }, undefined],
+  ["Fleet's Job fails", { error: "Fleet could not apply this commit: no resource found" }, undefined],
+  ["the new Pods are not ready", { error: "Deployment shop/web: Progress deadline exceeded" }, doubt],
+  ["another resource is rejected, maybe after the workload was updated", { error: 'Service "web": spec.ports: Required' }, doubt],
+  ["only one cluster rejects it", { ready: 2 }, "2.5.0 is ready on 2 of 3 clusters"],
+])("what runs if %s", (_, change, caveat) => {
+  expect(pendingIn(sampleFailedChange(change))).toEqual({ ...versions, caveat });
+});
+
+test("a rejection proves nothing after another failed change, or for a GitRepo of several bundles", () => {
+  const history = sampleFailedChange();
+  const rollouts = history.rollouts.toSpliced(1, 0, samplePastRollout(9, { outcome: "failed" }));
+  expect([pendingIn({ ...history, rollouts })?.caveat, pendingIn({ ...history, bundleCount: 2 })?.caveat]).toEqual([
+    doubt,
+    doubt,
+  ]);
+});
+
+test("a change that leaves the version alone has no version", () => {
+  expect(pendingIn(sampleFailedChange({ version: "2.4.1" }))).toEqual({ deployed: versions.deployed });
+});
+
+test("a first rollout has nothing before it, and a commit that has run is not pending", () => {
+  const history = sampleFailedChange();
+  expect(pendingIn({ ...history, running: undefined })).toEqual({ version: versions.version });
+  expect(pendingIn({ ...history, current: { ...history.current, state: "degraded" } })).toBeUndefined();
+});
+
+test("each cluster has its own answer", () => {
+  const clusters = [{ name: "c1", isBehind: true }, { name: "c2" }, { name: "c3" }] as const;
+  const apps = appsOf([{ ...sampleFailedChange({ ready: 2 }), clusters }]);
+  const on = (name: string) => findWhatRuns("web", contentsOf(apps, name, nothingPresent).apps[0]!.stages[0]!);
+  expect([on("c1").pending, on("c2").pending, on("c2").runs?.title]).toEqual([versions, undefined, "Rename the labels"]);
+});

@@ -1,0 +1,53 @@
+import { type AppVersion, appVersionOf } from "../../app/version.ts";
+import { objectNameOf } from "../../fleet/helm-op.ts";
+import { appVersionText } from "../recognised.ts";
+import type { CurrentState, RunningCommit } from "../rollout-history.ts";
+import type { Stage } from "./apps.ts";
+import { withOwnVersions } from "./on-cluster.ts";
+
+/** A change that has not reached every cluster of a stage. The board and `status` show it beside what runs, never in its place. */
+export interface PendingChange {
+  /** The app's version in the last commit that reached every cluster. */
+  readonly deployed?: AppVersion | undefined;
+  /** The version that the change brings. Absent if it leaves the version alone, or that is not known. */
+  readonly version?: AppVersion | undefined;
+  /** Why `deployed` may not be what every cluster runs. Absent if it is, and while the change is simply deploying. */
+  readonly caveat?: string | undefined;
+}
+
+const pendingStates: ReadonlySet<CurrentState> = new Set(["deploying", "waiting", "failed"]);
+
+/** The last commit that reached every cluster of the stage, and the change that has come since. */
+export function findWhatRuns(appName: string, stage: Stage): { runs: RunningCommit | undefined; pending?: PendingChange } {
+  const { current, running } = stage.history;
+  const runs = stage.onCluster === undefined ? running : stage.onCluster.runs;
+  if (!pendingStates.has(current.state) || runs?.commit === current.commit) return { runs };
+  const [deployed, version] = [runs, current].map(
+    (it) => it && appVersionOf(objectNameOf(appName), withOwnVersions(it, stage).versions),
+  );
+  if (deployed === undefined) return { runs, pending: { version } };
+  if (version && appVersionText(deployed) === appVersionText(version)) return { runs, pending: { deployed } };
+  if (current.state === "deploying" || isRejected(stage)) return { runs, pending: { deployed, version } };
+  const { ready, total } = current.clusters;
+  const caveat =
+    ready > 0 && stage.onCluster === undefined
+      ? `${version ? appVersionText(version) : "The change"} is ready on ${ready} of ${total} clusters`
+      : `${appVersionText(deployed)} may no longer run${total > 1 && stage.onCluster === undefined ? " on every cluster" : ""}`;
+  return { runs, pending: { deployed, version, caveat } };
+}
+
+/**
+ * Errors that leave the workload as it was: Helm cannot build the release, or the API server rejects the workload itself. After any
+ * other error, Helm may have updated the workload.
+ */
+const rejection =
+  /resource mapping not found|no matches for kind|(?:parse|execution) error (?:at|on) |executing "[^"]*" at <|^(?:Deployment|StatefulSet|DaemonSet)\.apps "/;
+
+/** True if the change is known to have replaced nothing. A history has no field for that, so the cause has to show it. */
+function isRejected({ history, onCluster }: Stage): boolean {
+  const { cause, clusters } = history.current;
+  const isOnAll = clusters.failed + (onCluster === undefined ? 0 : clusters.ready) === clusters.total;
+  const isUnapplied = cause.startsWith("Fleet could not apply") || (isOnAll && rejection.test(cause));
+  // Other bundles of the GitRepo, or an earlier change that failed too, may have been applied.
+  return isUnapplied && history.bundleCount === undefined && history.rollouts[1]?.deployedMs !== undefined;
+}
