@@ -31,9 +31,9 @@ const everything = [...stagedHistories, ofTeam];
 describe("the table of apps and stages", () => {
   test("has trouble first, and needs only one list of each kind", async () => {
     const { shown, api } = await historyTerminal(everything);
-    expect(await shown(status)).toMatchInlineSnapshot(`
+    expect(await shown(status, "-n", "fleet-default")).toMatchInlineSnapshot(`
       "APP   STAGE    RUNS     SINCE       STATE           GATE         TITLE
-      pay   -        78b3ba1  11 h ago    failed 3ae9238  -            Take cards
+      pay   -        78b3ba1  11 h ago    failed 3ae9238  -            Rename web
         for 29 min: 1/3 clusters failed: c1: spec.selector: field is immutable
         with Rename web
       shop  staging  224f844  89 min ago  deployed        31 min left  Add wish lists
@@ -63,10 +63,10 @@ describe("the table of apps and stages", () => {
     ]);
     expect(await shown(status)).toMatchInlineSnapshot(`
       "APP   STAGE    RUNS       SINCE          STATE              TITLE
-      new   -        not known  -              failed 3ae9238
+      new   -        not known  -              failed 3ae9238     Change 13 (#13)
         for 29 min: 1/3 clusters failed: c1: Deployment.apps "web": spec.selector: field is immutable
         with Change 13 (#13)
-      cart  staging  78b3ba1    11 h ago       deploying 3ae9238  Change 2 (#2)
+      cart  staging  78b3ba1    11 h ago       deploying 3ae9238  Change 13 (#13)
         for 30 min: Change 13 (#13)
       cart  prod     0f98b1f    over 12 h ago  deployed           Change 1 (#1)
       old   -        nothing    -              removed
@@ -74,7 +74,7 @@ describe("the table of apps and stages", () => {
     `);
     expect(await shown(status, "cart-prod")).toMatchInlineSnapshot(`
       "APP   STAGE    RUNS     SINCE          STATE              TITLE
-      cart  staging  78b3ba1  11 h ago       deploying 3ae9238  Change 2 (#2)
+      cart  staging  78b3ba1  11 h ago       deploying 3ae9238  Change 13 (#13)
         for 30 min: Change 13 (#13)
       cart  prod     0f98b1f  over 12 h ago  deployed           Change 1 (#1)
 
@@ -105,22 +105,32 @@ describe("the table of apps and stages", () => {
 });
 
 test.each([
-  [[], "pay shop"],
+  [[], "pay shop blog"],
   [["-n", "team-a"], "blog"],
   [["-nteam-a"], "blog"],
   [["-n=team-a"], "blog"],
   [["--namespace=team-a"], "blog"],
-  [["--context", "team"], "blog"],
+  [["--context", "team"], "pay shop blog"],
+  [["blog"], "blog"],
   [["--context", "team", "-n", "fleet-default"], "pay shop"],
   [["-A"], "pay shop blog"],
   [["--all-namespaces", "-n", "team-a"], "pay shop blog"],
   [["team-a/blog"], "blog"],
   [["blog", "-A"], "blog"],
   [["gitrepo/pay"], "pay"],
-])("as in kubectl, %j shows %s", async (args, names) => {
+])("%j shows %s", async (args, names) => {
   const { run } = await historyTerminal(everything);
   const { apps } = JSON.parse((await run(status, ...args, "-ojson")).stdout) as { apps: readonly { name: string }[] };
   expect(apps.map((it) => it.name).join(" ")).toBe(names);
+});
+
+test("without -n, the table names the namespaces, and a reader who may not list all gets that of the context", async () => {
+  const { shown, api } = await historyTerminal(everything);
+  expect(await shown(status)).toMatch(/^NAMESPACE .*^team-a +blog/ms);
+  const fault = { kind: "status", code: 403, reason: "Forbidden", message: "forbidden" } as const;
+  api.faults.add({ fault, when: (it) => !it.path.includes("/namespaces/") });
+  expect(await shown(status, "--context", "team")).toMatch(/^APP .*\nblog .*$/);
+  expect(await shown(status, "-A")).toMatch(/name one with -n.*\nexit 1$/);
 });
 
 describe("where a change is", () => {
@@ -141,7 +151,7 @@ describe("where a change is", () => {
   });
 
   test("a reverted or failed one does not run, and one before the history is not known", async () => {
-    const { shown } = await historyTerminal(everything);
+    const { shown } = await historyTerminal(stagedHistories);
     const answers = [];
     for (const number of ["9", "13", "7"]) answers.push(await shown(status, "--pull-request", number));
     answers.push(await shown(status, "--commit", "abcdef0"));

@@ -47,7 +47,7 @@ export const clusterSettings = {
     parse: parseName({ max: 63 }),
     usedBy: ofGitRepos,
     description:
-      "Namespace of the GitRepos, and of a Notification whose file names none. Default: that of the context; for doctor and record, all; for a sample, fleet-default.",
+      "Namespace of the GitRepos, and of a Notification whose file names none. Default: that of the context; for status, doctor and record, all; for a sample, fleet-default.",
   },
   allNamespaces: {
     flag: "all-namespaces",

@@ -1,5 +1,5 @@
 import { shortSha } from "../../core/message/sentences/names.ts";
-import { type App, type Stage, gitRepoOf, hasEnded } from "../../core/history/questions/apps.ts";
+import { type App, type Stage, gitRepoOf } from "../../core/history/questions/apps.ts";
 import type { Change } from "../../core/history/questions/change.ts";
 import { type Lacking, lackingIn } from "../../core/history/questions/lacking.ts";
 import { remarkOn, withOwnVersions } from "../../core/history/questions/on-cluster.ts";
@@ -12,6 +12,8 @@ import { type Answer, type View, agoText, authorText, versionCell, versionsText 
 import { type Apps, appsJson } from "./apps-json.ts";
 import { type Block, blocksAmong, troubleBesideBlock } from "../../core/history/questions/blocks.ts";
 import { enumerated } from "../../core/message/sentences/app-words.ts";
+import { errorOf } from "../../core/history/questions/cause-parts.ts";
+import { findWhatRuns } from "../../core/history/questions/what-runs.ts";
 import { fewClustersOf } from "../../core/history/questions/stage-names.ts";
 
 /** The table of apps and stages. Only `showsLacking` makes it unpack any rollouts, so it stays quick for many apps. */
@@ -85,7 +87,8 @@ export function clusterAnswer(
  * Returns the columns that say which stage a row is about. Only apps that would read the same say where they are from.
  * Among apps with stages, an app without one shows its few clusters, as on the board.
  */
-export function stageCellsAmong(apps: readonly App[], { showsNamespaces }: View): (app: App, stage: Stage) => Row["cells"] {
+export function stageCellsAmong(apps: readonly App[], view: View): (app: App, stage: Stage) => Row["cells"] {
+  const showsNamespaces = view.showsNamespaces || new Set(apps.map((it) => it.namespace)).size > 1;
   const origins = originsOf(apps, (it) => (showsNamespaces ? `${it.namespace}/${it.name}` : it.name));
   const hasStages = apps.some((app) => app.stages.some((it) => it.name !== ""));
   return (app, { name, history }) => ({
@@ -97,9 +100,11 @@ export function stageCellsAmong(apps: readonly App[], { showsNamespaces }: View)
 }
 
 function rowOf(app: App, stage: Stage, view: View): Required<Row> {
-  const { history, present, onCluster } = stage;
+  const { history, present } = stage;
   const { current, knownSinceMs } = history;
-  const runs = onCluster === undefined ? history.running : onCluster.runs;
+  const { runs, pending } = findWhatRuns(app.name, stage);
+  // The title stands beside the state, so it must be that of the same commit.
+  const titled = pending === undefined ? runs : current;
   const sinceMs = runs === current ? undefined : runs?.sinceMs;
   return {
     cells: {
@@ -107,12 +112,17 @@ function rowOf(app: App, stage: Stage, view: View): Required<Row> {
       RUNS: runs === undefined ? (current.state === "removed" ? "nothing" : "not known") : shortSha(runs.commit),
       SINCE: `${sinceMs !== undefined && sinceMs <= knownSinceMs ? "over " : ""}${agoText(sinceMs, view)}`,
       STATE: stateText(stage, runs?.commit),
-      CLUSTERS: present === undefined ? "" : `${present.ready}/${present.total}`,
+      READY: present === undefined ? "" : `${present.ready}/${present.total}`,
       GATE: gateText(history, view),
-      AUTHOR: authorText(runs?.lastChange?.author ?? "", view),
-      TITLE: runs === undefined ? "" : changeText(runs, history),
+      AUTHOR: authorText(titled?.lastChange?.author ?? "", view),
+      TITLE: titled === undefined ? "" : changeText(titled, history),
     },
-    notes: [...notesOf(stage, view), remarkOn(stage), stage.trouble ?? ""],
+    notes: [
+      ...notesOf(stage, { cause: causeIn(app, history), isPending: pending !== undefined }, view),
+      pending?.caveat ?? "",
+      remarkOn(stage),
+      stage.trouble ?? "",
+    ],
   };
 }
 
@@ -133,18 +143,25 @@ function isOnlyDegraded({ current, whole }: RolloutHistory): boolean {
   return current.state === "degraded" && whole !== undefined;
 }
 
-function notesOf(stage: Stage, { now }: View): readonly string[] {
+/** An error that several stages of an app have is given only in the first of them. */
+function causeIn({ stages }: App, { current }: RolloutHistory): string {
+  const error = errorOf(current);
+  const first = stages.find((it) => errorOf(it.history.current) === error);
+  const isRepeat = error !== "" && first !== undefined && first.name !== "" && first.history.current !== current;
+  return isRepeat ? current.cause.replace(error, () => `same error as in ${first.name}`) : current.cause;
+}
+
+function notesOf(stage: Stage, { cause, isPending }: { cause: string; isPending: boolean }, { now }: View): readonly string[] {
   const { history } = stage;
   const { current, running } = history;
-  if (current.state === "deployed") return [current.cause];
+  if (current.state === "deployed") return [cause];
   const author = current.lastChange?.author ? ` (${current.lastChange.author})` : "";
-  const isNews = !hasEnded(history) && current.commit !== running?.commit && !isOnlyDegraded(history);
-  const brought = isNews
-    ? [versionsText(withOwnVersions(current, stage)), changeText(current, history) + author].filter(Boolean).join(", ")
-    : "";
-  const about = current.cause || brought;
+  const former = new Set(running && withOwnVersions(running, stage).versions?.map(versionText));
+  const versions = withOwnVersions(current, stage).versions?.filter((it) => !former.has(versionText(it)));
+  const brought = isPending ? [versionsText({ versions }), changeText(current, history) + author].filter(Boolean).join(", ") : "";
+  const about = cause || brought;
   const since = `for ${duration(now - current.sinceMs)}${about === "" ? "" : `: ${about}`}`;
-  return [since, current.cause !== "" && brought !== "" ? `with ${brought}` : ""];
+  return [since, cause !== "" && brought !== "" ? `with ${brought}` : ""];
 }
 
 function changeText(commit: Omit<RunningCommit, "sinceMs">, history: RolloutHistory): string {

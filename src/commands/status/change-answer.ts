@@ -102,7 +102,7 @@ function followedText({ change, places, otherApps }: Followed, view: View): stri
 
 function unreadyText({ state, present, silent }: Stage): string {
   const isUnready = state === "unready" && present !== undefined;
-  return isUnready ? `not ready now: ${present.ready}/${present.total} clusters` : silentText(silent);
+  return isUnready ? `not ready now: ${present.ready}/${present.total} clusters ready` : silentText(silent);
 }
 
 /** The other states are shown by their names. */

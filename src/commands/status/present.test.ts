@@ -162,7 +162,6 @@ describe("what runs on a cluster", () => {
       APP   RUNS       STATE            TITLE
       pay   512572f    failed           Change 3 (#3)
         for 10 h: 1/3 clusters failed: c1: Deployment.apps "web": spec.selector: field is immutable
-        with Change 3 (#3)
         berlin ran it well when the stage failed
       shop  not known  waiting 78b3ba1
         berlin was left out, and may run an older commit

@@ -9,6 +9,7 @@ import { type Present, nothingPresent } from "../../core/history/questions/prese
 import { withSettling } from "../../core/history/questions/settling.ts";
 import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import { nearest } from "../../core/text/suggest.ts";
+import { KubernetesError } from "../../kubernetes/kubernetes-error.ts";
 import { listCheckins, listFleetCounts } from "../../kubernetes/read-present.ts";
 import type { SettingProblem } from "../../settings/setting-problem.ts";
 import type { Settings } from "../../settings/settings.ts";
@@ -54,14 +55,17 @@ async function ask(subcommand: "status" | "history", call: Call, question: Quest
       connections.kubernetes(),
       import("../../kubernetes/rollout-histories.ts"),
     ]);
-    namespace ||= shownNamespace(settings, client);
+    const triesAll = triesAllNamespaces(subcommand, asked, settings);
+    if (!triesAll) namespace ||= shownNamespace(settings, client);
     const mayBeCluster = subcommand === "status" && settings.askedPullRequest === null && settings.askedCommit === null;
-    const counting = subcommand === "status" ? listFleetCounts(client, namespace, signal) : nothingPresent.counts;
-    const checking = subcommand === "status" ? listCheckins(client, namespace, signal) : new Map<string, number>();
-    const all = await listRolloutHistories(client, { namespace }, signal);
+    const all = await listRolloutHistories(client, { namespace }, signal).catch((error: unknown) => {
+      if (!triesAll || !(error instanceof KubernetesError) || error.status !== 403) throw error;
+      namespace = shownNamespace(settings, client);
+      return listRolloutHistories(client, { namespace }, signal);
+    });
     const [counts, checkins, writers] = await Promise.all([
-      counting,
-      checking,
+      subcommand === "status" ? listFleetCounts(client, namespace, signal) : nothingPresent.counts,
+      subcommand === "status" ? listCheckins(client, namespace, signal) : new Map<string, number>(),
       writersOf(all, { client, now: view.now, signal }),
     ]);
     const { silent, doubt } = writers;
@@ -80,6 +84,11 @@ async function ask(subcommand: "status" | "history", call: Call, question: Quest
     say(historyProblem(error, namespace));
     return 1;
   }
+}
+
+/** If no namespace is given, `status` shows all. A reader who may not list them all gets that of the context. */
+function triesAllNamespaces(subcommand: string, { namespace }: GitRepoName, settings: Settings): boolean {
+  return subcommand === "status" && namespace === "" && settings.shownNamespace === "" && !settings.allNamespaces;
 }
 
 function silentLine(writer: SilentWriter, view: View): string {

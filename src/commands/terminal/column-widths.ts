@@ -9,7 +9,7 @@ export const versionWidth = 22;
 export const wrappedColumn = "DETAIL";
 
 /** Without room for these, only `-o wide` has them. The cells of any other column move below their rows. */
-export const minorColumns: ReadonlySet<string> = new Set([...textColumns, "TOOK", "BRINGS", "CLUSTERS", "RUNS", "SINCE"]);
+export const minorColumns: ReadonlySet<string> = new Set([...textColumns, "TOOK", "BRINGS", "READY", "RUNS", "SINCE"]);
 
 export const gap = 2;
 
@@ -23,7 +23,7 @@ const sacrifices: readonly Readonly<Record<string, number>>[] = [
     GITREPO: 16,
     NAMESPACE: 13,
     FROM: 20,
-    CLUSTERS: 0,
+    READY: 0,
     TITLE: 18,
     RUNS: 0,
     BRINGS: 0,

@@ -25,7 +25,7 @@ type Cells = Row["cells"];
 const noteMax = 320;
 const sharedTextMax = 60;
 
-const keyColumns: ReadonlySet<string> = new Set(["APP", "STAGE", "STATE"]);
+const keyColumns: ReadonlySet<string> = new Set(["APP", "STAGE", versionColumn, "STATE"]);
 
 /** Stands in a cell whose text is below the row. */
 const moved = "see below";

@@ -31,7 +31,12 @@ export function causeOfFailure(
   const sentence = (hasRun ? degradedSentence : failureSentence)(verdict, { apps });
   const { isDrift, isOnlyModified } = verdict.failure ?? {};
   const start = isDrift === true || (hasRun && isOnlyModified === true) ? `${verdictWords.edited.label}: ` : "";
-  const { cause, causeFields } = causeFirstWithFields(sentence, limits.summaryMax - start.length);
+  // The cause stands beside a count of ready clusters, so its own count must say what it counts.
+  const isCounted = verdict.failure?.kind === "cluster" && Boolean(sentence.plainOpening);
+  const counted = isCounted
+    ? { ...sentence, plainOpening: `${sentence.plainOpening} ${start ? "changed" : "failed"}` }
+    : sentence;
+  const { cause, causeFields } = causeFirstWithFields(counted, limits.summaryMax - start.length);
   return { cause: start + cause, causeFields };
 }
 

@@ -88,7 +88,13 @@ export interface BoardStage {
   readonly bundle?: string;
   readonly state: string;
   readonly ownVersion?: OwnVersion;
-  readonly current: { readonly cause: string; readonly versions?: readonly ListedVersion[] };
+  /** Set while a change has not reached every cluster. The cell then begins with `deployed`. */
+  readonly pending?: { readonly deployed?: OwnVersion };
+  readonly current: {
+    readonly cause: string;
+    readonly causeFields?: { readonly error: string };
+    readonly versions?: readonly ListedVersion[];
+  };
   readonly running?: { readonly versions?: readonly ListedVersion[] };
 }
 

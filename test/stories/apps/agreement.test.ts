@@ -84,7 +84,7 @@ describe("while Fleet's Job fails", () => {
     await it.pass();
     const crashed = await it.agreed();
     expect(crashed.table("APP", "STATE")).toEqual(behind.with(1, "pay | degraded"));
-    expect(crashed.causeOf("pay")).toMatch(/^not ready since .*Available: 0\/1 \(1 of 2 clusters: c2\)$/);
+    expect(crashed.causeOf("pay")).toMatch(/^not ready since .*Available: 0\/1 \(1 of 2 clusters failed: c2\)$/);
     expect(it.openAlerts()).toEqual(["/", "/pay"]);
     await it.stage.restart();
     await it.agreed();
@@ -126,7 +126,7 @@ describe.each([
     expect((await it.agreed()).causeOf("pay")).toMatch(/^Changed outside git: ConfigMap \S+ differs in data\.value /);
     it.stage.fleet.deleteWorkload(on("c1"));
     await it.pass(showsMs);
-    expect((await it.agreed()).causeOf("pay")).toMatch(/Deployment \S+ is missing \(1 of 2 clusters: c1\)$/);
+    expect((await it.agreed()).causeOf("pay")).toMatch(/Deployment \S+ is missing \(1 of 2 clusters changed: c1\)$/);
   });
 
   test("the comment and the status of its last change get that cause too", async () => {
@@ -146,14 +146,14 @@ describe.each([
     await using it = await startStory(options);
     it.stage.fleet.setHealthy(on("c1"), false);
     await it.pass();
-    expect((await it.agreed()).causeOf("pay")).toContain("(1 of 2 clusters: c1)");
+    expect((await it.agreed()).causeOf("pay")).toContain("(1 of 2 clusters failed: c1)");
     // The second cluster has a grace period of its own.
     it.stage.fleet.setHealthy(on("c2"), false);
     await it.pass();
     expect((await it.agreed()).causeOf("pay")).toContain("(on c1, c2)");
     it.stage.fleet.setHealthy(on("c1"), true);
     await it.pass(showsMs);
-    expect((await it.agreed()).causeOf("pay")).toContain("(1 of 2 clusters: c2)");
+    expect((await it.agreed()).causeOf("pay")).toContain("(1 of 2 clusters failed: c2)");
   });
 });
 

@@ -63,6 +63,9 @@ function* onBoard(app: Described): Iterable<Finding> {
   if (!isPlaceRight) yield ["stage", `has it in "${cell.name}"`];
   if (cell.ownVersion && !isAmong(cell.ownVersion, name, [...(versions ?? []), ...(cell.running?.versions ?? [])]))
     yield ["version", `gives ${name} the version "${versionText(cell.ownVersion)}" of ${JSON.stringify(versions)}`];
+  const { deployed } = cell.pending ?? {};
+  if (deployed && !isAmong(deployed, name, cell.running?.versions))
+    yield ["version", `says that ${name} was deployed as "${versionText(deployed)}"`];
   if (!statesOf(app).includes(cell.state)) yield ["health", `says ${cell.state}, not ${statesOf(app).join(" or ")}`];
   yield* causeOnBoard(cause, app);
 }
@@ -102,19 +105,15 @@ function* inTable(app: Described, { statusText }: Outputs): Iterable<Finding> {
   const [row] = placed;
   if (row === undefined) return;
   const { VERSION = "", STATE = "" } = row.cells;
-  if (!isItsVersion(VERSION.replace(" (set in values)", ""), app))
-    yield ["version", `says "${VERSION}", and the board "${versionText(cell.ownVersion)}"`];
+  const first = versionText(cell.pending === undefined ? cell.ownVersion : cell.pending.deployed);
+  if (VERSION.replace(" (set in values)", "") !== first) yield ["version", `says "${VERSION}", and the board "${first}"`];
   if (!STATE.startsWith(cell.state === "behind" ? "not up to date" : cell.state))
     yield ["health", `says ${STATE}, and the board ${cell.state}`];
-  if (!row.notes.includes(cell.current.cause)) yield ["cause", `says "${row.notes}", and the board "${cell.current.cause}"`];
-}
-
-/** VERSION is what last ran well. After a change that failed, that is the board's `running`, and not its `current`. */
-function isItsVersion(text: string, { name, cell: { ownVersion, current, running } }: Described): boolean {
-  if (running === undefined || JSON.stringify(running.versions) === JSON.stringify(current.versions))
-    return text === versionText(ownVersion) || (running === undefined && current.cause !== "" && text === "");
-  const [version = "", of] = text.split(" ").reverse();
-  return text === "" ? (running.versions ?? []).length === 0 : isAmong({ version, of }, name, running.versions);
+  // A row may refer to the error of another stage, whose row must then have it.
+  const error = cell.current.causeFields?.error ?? cell.current.cause;
+  const source = named.find((it) => it.notes.includes(error))?.cells["STAGE"];
+  if (!row.notes.replace(`same error as in ${source}`, () => error).includes(cell.current.cause))
+    yield ["cause", `says "${row.notes}", and the board "${cell.current.cause}"`];
 }
 
 function* inJson(app: Described, { statusJson }: Outputs): Iterable<Finding> {

@@ -1,0 +1,40 @@
+import { expect, test } from "vitest";
+import { askHistory, columnsOf } from "../../../test/support/samples/ask-history.ts";
+import { sampleFailedChange } from "../../../test/support/samples/failed-change.ts";
+import { sampleHistory } from "../../../test/support/samples/rollout-history.ts";
+
+const view = { width: 100 };
+
+test("VERSION is a column although all rows agree, and an error of several stages is given once", () => {
+  const histories = ["staging", "prod"].map((target, targetIndex) => ({ ...sampleFailedChange({ target }), targetIndex }));
+  expect(askHistory("status", histories, { view }).text()).toMatchInlineSnapshot(`
+    "APP  STAGE    VERSION  STATE
+    web  staging  2.4.1    failed 78b3ba1
+      for 60 min: Deployment.apps "web": spec.selector: field is immutable (on staging-1)
+      with web:2.5.0, Rename the labels
+    web  prod     2.4.1    failed 78b3ba1
+      for 60 min: same error as in staging (on prod-1)
+      with web:2.5.0, Rename the labels
+    Same for all: RUNS 0f98b1f, SINCE 119 min ago, TITLE Rename the labels
+    "
+  `);
+});
+
+test("the title beside a failure is that of the failed commit, and a version that it left alone is not named as failed", () => {
+  const answer = askHistory("status", [sampleFailedChange({ version: "2.4.1" })], { view });
+  expect(columnsOf(answer, "VERSION", "TITLE")).toEqual(["2.4.1 | Rename the labels"]);
+  expect(answer.text()).toContain("  with Rename the labels\n");
+});
+
+test("a version that runs on some clusters only is not given as that of all", () => {
+  expect(askHistory("status", [sampleFailedChange({ ready: 2 })], { view }).text()).toContain(
+    "2.5.0 is ready on 2 of 3 clusters",
+  );
+});
+
+test("Fleet's present count says that it counts ready clusters", () => {
+  const counts = new Map([["fleet-default/shop", { ready: 1, total: 3, isReadyOn: new Map() }]]);
+  const asked = { view, present: { counts, silent: [] } };
+  expect(columnsOf(askHistory("status", [sampleHistory()], asked), "READY")).toEqual(["1/3"]);
+  expect(askHistory("status", [sampleHistory()], { ...asked, pullRequest: 2 }).text()).toContain("1/3 clusters ready");
+});
