@@ -15,12 +15,17 @@ test.each<[string, FailedChange, string | undefined]>([
   ["the API server rejects the workload", {}, undefined],
   ["Helm cannot build the release", { error: 'no matches for kind "Nothing" in version "v1"' }, undefined],
   ["a template fails", { error: "execution error at (web/templates/x.yaml:1:3): no host" }, undefined],
-  ["Fleet's Job fails", { error: "Fleet could not apply this commit: no resource found" }, undefined],
   ["the new Pods are not ready", { error: "Deployment shop/web: Progress deadline exceeded" }, doubt],
   ["another resource is rejected, maybe after the workload was updated", { error: 'Service "web": spec.ports: Required' }, doubt],
   ["only one cluster rejects it", { ready: 2 }, "2.5.0 is ready on 2 of 3 clusters"],
 ])("what runs if %s", (_, change, caveat) => {
   expect(pendingIn(sampleFailedChange(change))).toEqual({ ...versions, caveat });
+});
+
+test("a commit that Fleet cannot apply has replaced nothing", () => {
+  const history = sampleFailedChange({ error: "no resource found" });
+  const blocked = { sinceMs: history.current.sinceMs, cause: history.current.cause, apps: [], waiting: [], waitingCount: 0 };
+  expect([pendingIn(history)?.caveat, pendingIn({ ...history, blocked })?.caveat]).toEqual([doubt, undefined]);
 });
 
 test("a rejection proves nothing after another failed change, or for a GitRepo of several bundles", () => {

@@ -43,11 +43,11 @@ export function findWhatRuns(appName: string, stage: Stage): { runs: RunningComm
 const rejection =
   /resource mapping not found|no matches for kind|(?:parse|execution) error (?:at|on) |executing "[^"]*" at <|^(?:Deployment|StatefulSet|DaemonSet)\.apps "/;
 
-/** True if the change is known to have replaced nothing. A history has no field for that, so the cause has to show it. */
+/** True if the change is known to have replaced nothing. Only the error of Helm or the API server can show that. */
 function isRejected({ history, onCluster }: Stage): boolean {
   const { cause, clusters } = history.current;
   const isOnAll = clusters.failed + (onCluster === undefined ? 0 : clusters.ready) === clusters.total;
-  const isUnapplied = cause.startsWith("Fleet could not apply") || (isOnAll && rejection.test(cause));
+  const isUnapplied = history.blocked !== undefined || (isOnAll && rejection.test(cause));
   // Other bundles of the GitRepo, or an earlier change that failed too, may have been applied.
   return isUnapplied && history.bundleCount === undefined && history.rollouts[1]?.deployedMs !== undefined;
 }
