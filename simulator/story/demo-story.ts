@@ -182,6 +182,7 @@ function rollback(known: Known): readonly StoryStep[] {
           // The first quick commit has changed its prices.
           ...[sha, headSha].map((it) => expectStatus(it, "success", /deployed to staging and production; changed since by /)),
           expectComment(number, /web was deployed .*; changed since by /),
+          expectAnnouncement(number, /Now:.* web was deployed/),
           expectFleetShows(known.newest),
         ];
       },

@@ -43,10 +43,10 @@ test("an edit that is refused after the announcement does not repeat that, nor d
   await show(deployed);
   under.github.world.fault({ kind: "secondaryLimit", times: 1, match: { method: "PATCH" } });
   expect([await show(failed), mentions()]).toEqual(["retry", 1]);
-  expect([await show(deployed), await show(failed), mentions()]).toEqual(["delivered", "delivered", 1]);
+  expect([await show(deployed), await show(failed), comments().length]).toEqual(["delivered", "delivered", 2]);
   await show(deployed);
   await show({ ...failed, commit: "1d0c3e2" });
-  expect(mentions()).toBe(2);
+  expect(comments().map((it) => it.body.includes("@bob"))).toEqual([false, false, true]);
 });
 
 test("an announcement that is refused is tried again", async () => {
@@ -69,4 +69,44 @@ test("if the comment was deleted, its successor brings the news", async () => {
   await show(failed);
   await show({ ...failed, failed: 2 });
   expect([comments().length, mentions()]).toEqual([1, 0]);
+});
+
+const announced = () => comments()[1]?.body.replaceAll(/<!--.*-->\n?/g, "").split("\n").filter(Boolean).slice(0, 2);
+const edits = () => under.github.world.requests.filter((it) => it.method === "PATCH").length;
+
+test.each([
+  [deployed, "✅ shop is deployed to 3 clusters"],
+  [sampleRow({ state: "reverted", by: "#3" }), "↩️ This change of shop was reverted on 3 clusters by #3"],
+])("when the failure ends, the announcement says so and mentions nobody: %#", async (row, verdict) => {
+  for (const it of [deployed, failed, { ...failed, failed: 2 }, sampleRow({ state: "inProgress" })]) await show(it);
+  expect(announced()?.[0]).toBe("@bob ❌ shop failed");
+  await show(row);
+  expect([announced(), mentions(), comments().length]).toEqual([[`**Now:** ${verdict}`, "Earlier: ❌ shop failed"], 0, 2]);
+  const before = edits();
+  under.restart();
+  await show(row);
+  expect(edits()).toBe(before);
+});
+
+test("an updated announcement does not stay green when the same failure returns", async () => {
+  for (const row of [deployed, failed, deployed, failed]) await show(row);
+  expect([announced()?.[0], mentions(), comments().length]).toEqual(["**Now:** ❌ shop failed", 0, 2]);
+});
+
+test("an update that is refused is tried again, also by a new process", async () => {
+  for (const row of [deployed, failed]) await show(row);
+  under.github.world.fault({ kind: "secondaryLimit", times: 1, match: { method: "PATCH" } });
+  expect(await show(deployed)).toBe("retry");
+  under.restart();
+  expect([await show(deployed), announced()?.[0]]).toEqual(["delivered", "**Now:** ✅ shop is deployed to 3 clusters"]);
+});
+
+test("an update whose response is lost is not repeated", async () => {
+  for (const row of [deployed, failed]) await show(row);
+  const before = edits();
+  under.github.world.fault({ kind: "resetAfter", times: 1, match: { method: "PATCH" } });
+  expect(await show(deployed)).toBe("unknown");
+  under.restart();
+  expect([await show(deployed), edits() - before]).toEqual(["delivered", 2]);
+  expect(comments().map((it) => it.body.includes("✅ shop is deployed"))).toEqual([true, true]);
 });

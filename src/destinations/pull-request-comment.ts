@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { isWaiting, type Outcome } from "../core/delivery/stream/outcome.ts";
 import { repositoryKey } from "../core/git/parse-repository.ts";
 import type { Repository } from "../core/git/relation.ts";
-import { announcementBody } from "../core/message/comment/announcement.ts";
+import { announcementBody, isUpdatedAnnouncement, updateAnnouncement } from "../core/message/comment/announcement.ts";
 import { commentMarker, hasCommentMarker } from "../core/message/comment/comment-marker.ts";
 import type { CommentRow } from "../core/message/comment/comment-row.ts";
 import { isFormerLayoutOf } from "../core/former/comment-layout.ts";
@@ -18,15 +18,15 @@ import type { Attempt, Destination, DestinationIo, SlotMemory } from "./destinat
 import { inSettledSlot } from "./in-settled-slot.ts";
 import { remarkOf } from "./remark.ts";
 import { templateFailed } from "./rendered.ts";
-import { type Told, isNews, nothingTold, toldAfter, toldIn, withTold } from "./told-failures.ts";
+import { type Told, isNews, nothingTold, showsOpenFailure, toldAfter, toldIn, withTold } from "./told-failures.ts";
 import { writerKey } from "./writer-key.ts";
-import type { HostFailure, HostComments, CommentWrite } from "../ports/git-host.ts";
+import type { HostFailure, HostComments, CommentWrite, OwnComment } from "../ports/git-host.ts";
 import { isSameComment } from "../core/former/same-in-other-words.ts";
 
 /**
  * One comment on each pull request that a rollout adds or removes. It is created at an outcome or after a long wait, and then edited in place, which
  * sends no notification. It is found by author and marker over all pages. Its rows come from the streams, never from the host.
- * A failure that an edit brings can be announced in a further comment (told-failures.ts).
+ * A failure that an edit brings can be announced in a further comment (told-failures.ts), which is edited when it ends.
  */
 export const pullRequestComment: Destination<PullRequestCommentConfig> = {
   async apply(attempt, io, signal): Promise<Outcome> {
@@ -97,7 +97,7 @@ async function put(place: Place, io: DestinationIo): Promise<Outcome & { readonl
     try {
       const targets = rule.targets.targets.map((it) => it.name);
       const body = renderComment(attempt.config, { marker, rows, targets, pullRequest, installation: rule.installation });
-      await reconcileComment({ place, marker, announcementMarker, rows, body, memory, progress }, io);
+      await reconcileComment({ place, marker, announcementMarker, rows, targets, body, memory, progress }, io);
       return { kind: "delivered" };
     } catch (error) {
       if (error instanceof TemplateError) return templateFailed("pullRequestComment.body", `failed at ${error.message}`);
@@ -114,6 +114,7 @@ interface Writing {
   readonly marker: string;
   readonly announcementMarker: string;
   readonly rows: readonly CommentRow[];
+  readonly targets: readonly string[];
   readonly body: string;
   readonly memory: SlotMemory;
   /**
@@ -127,10 +128,13 @@ async function reconcileComment(writing: Writing, io: DestinationIo): Promise<vo
   const { place, rows, memory, progress } = writing;
   const remembered = parseKnown(memory.get());
   // An announcement cannot be taken back, so it rests on what the host shows now.
-  if (remembered !== null && !isNews(rows, remembered.told) && (await edit(writing, remembered, io))) return;
-  // This process has not written the comment yet, or the comment was deleted.
-  const { found, told: toldBefore } = await find(writing);
-  const told = found !== null && isNews(rows, toldBefore) ? await announce(writing, toldBefore) : toldBefore;
+  const isEnough = (known: Known) => !isNews(rows, known.told) && (known.told.announcements === 0 || isShown(writing, known));
+  if (remembered !== null && isEnough(remembered) && (await edit(writing, remembered, io))) return;
+  // This process has not written the comment yet, the comment was deleted, or an announcement may need a write.
+  const { found, told: toldBefore, announcement } = await find(writing);
+  const isAnnounced = found !== null && isNews(rows, toldBefore);
+  const told = isAnnounced ? await announce(writing, toldBefore) : toldBefore;
+  if (!isAnnounced && announcement !== undefined) await followUp(writing, announcement, found && { ...found, told });
   if (found !== null && (await edit(writing, { ...found, told }, io))) return;
   if (!isWorthComment(place)) return;
   const content = contentOf(writing, told);
@@ -146,19 +150,42 @@ function isWorthComment({ attempt: { message, rule }, pullRequest: { impact, sta
 }
 
 /** Comes before the edit, which notes the failure as told. In the other order, a crash between the two would lose it. */
-async function announce({ place, announcementMarker, rows, memory, progress }: Writing, before: Told): Promise<Told> {
+async function announce(writing: Writing, before: Told): Promise<Told> {
+  const { place, announcementMarker, rows, targets } = writing;
   const { comments, pullRequest, attempt } = place;
   const told = { ...toldAfter(rows, before), announcements: before.announcements + 1 };
-  const targets = attempt.rule.targets.targets.map((it) => it.name);
   const text = announcementBody(
     { marker: announcementMarker, rows, targets, installation: attempt.rule.installation },
     pullRequest,
   );
+  beginAnnouncementWrite(writing);
+  await comments.create({ pullRequest: pullRequest.number, body: comments.asText(withTold(text, told)), worth: "outcome" });
+  return told;
+}
+
+/**
+ * Keeps the last announcement true, because it is the last comment that people see. Its first edit comes with the edit of the
+ * comment that ends the failure, and before it, so that a retry still finds that edit to be due. A settled conversation is left alone.
+ */
+async function followUp(writing: Writing, { id, body }: OwnComment, comment: Known | null): Promise<void> {
+  const { place, rows } = writing;
+  const isEnding = comment !== null && !isShown(writing, comment) && !showsOpenFailure(rows, toldAfter(rows, comment.told));
+  if (!isEnding && !isUpdatedAnnouncement(body)) return;
+  const updated = place.comments.asText(updateAnnouncement(body, writing));
+  if (hashOf(updated) === hashOf(body)) return;
+  beginAnnouncementWrite(writing);
+  await place.comments.edit(id, writeOf(place, updated));
+}
+
+/** Whatever becomes of the write, the next try must read the conversation again. */
+function beginAnnouncementWrite({ memory, progress }: Writing): void {
   progress.isWrite = true;
   progress.lastKnown = null;
   memory.set(null);
-  await comments.create({ pullRequest: pullRequest.number, body: comments.asText(withTold(text, told)), worth: "outcome" });
-  return told;
+}
+
+function isShown(writing: Writing, known: Known): boolean {
+  return known.hash === hashOf(contentOf(writing, known.told).body);
 }
 
 /** False if the comment is not there any more. */
@@ -198,22 +225,30 @@ function writeOf({ pullRequest, attempt }: Place, body: string): CommentWrite {
   return { pullRequest: pullRequest.number, body, worth: attempt.message.isUnchanged === true ? "unchangedRows" : "outcome" };
 }
 
+interface Conversation {
+  readonly found: Omit<Known, "told"> | null;
+  readonly told: Told;
+  /** The last one. */
+  readonly announcement: OwnComment | undefined;
+}
+
 /** Finds our first comment with the marker. The author counts too, because others can copy the marker. */
-async function find(writing: Writing): Promise<{ found: Omit<Known, "told"> | null; told: Told }> {
+async function find(writing: Writing): Promise<Conversation> {
   const { place, marker, announcementMarker, rows } = writing;
-  let found = null;
-  let told = nothingTold;
-  for await (const { id, body } of place.comments.own(place.pullRequest.number)) {
-    if (found === null && hasCommentMarker(body, marker)) {
-      told = toldIn(body);
-      const wanted = contentOf(writing, told).body;
-      const isCurrent = isSameComment(body, wanted) || (place.attempt.config.body === "" && isFormerLayoutOf(body, rows));
-      found = { id, hash: hashOf(isCurrent ? wanted : body) };
-    }
-    // An announcement that the comment does not count yet was written just before a crash or an error.
-    if (hasCommentMarker(body, announcementMarker) && toldIn(body).announcements > told.announcements) told = toldIn(body);
-  }
-  return { found, told };
+  const own = await Array.fromAsync(place.comments.own(place.pullRequest.number));
+  const marked = (wanted: string) => own.filter((it) => hasCommentMarker(it.body, wanted));
+  const [[comment], announcements] = [marked(marker), marked(announcementMarker)];
+  const toldInComment = comment === undefined ? nothingTold : toldIn(comment.body);
+  // An announcement that the comment does not count yet was written just before a crash or an error.
+  const told = announcements
+    .map((it) => toldIn(it.body))
+    .reduce((newest, it) => (it.announcements > newest.announcements ? it : newest), toldInComment);
+  const announcement = announcements.at(-1);
+  if (comment === undefined) return { found: null, told, announcement };
+  const { id, body } = comment;
+  const wanted = contentOf(writing, toldInComment).body;
+  const isCurrent = isSameComment(body, wanted) || (place.attempt.config.body === "" && isFormerLayoutOf(body, rows));
+  return { found: { id, hash: hashOf(isCurrent ? wanted : body) }, told, announcement };
 }
 
 /** A host may change the line ends of a body, and the space at its end. */

@@ -59,6 +59,11 @@ export function toldIn(body: string): Told {
 
 const troubledStates: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"]>(["failed", "rolledBack", "inProgress"]);
 
+/** True if a row that was alarming is still failed, rolled back or in progress. */
+export function showsOpenFailure(rows: readonly CommentRow[], { openRows }: Told): boolean {
+  return rows.some((row) => troubledStates.has(row.state) && openRows.includes(rowKey(row)));
+}
+
 function stillOpen(rows: readonly CommentRow[], { openRows, sinceMs }: Told): readonly string[] {
   if (openRows.length === 0) return [];
   const troubled = rows.filter(({ state, updatedMs }) => troubledStates.has(state) || updatedMs < sinceMs);

@@ -114,11 +114,16 @@ export interface HostComments {
   /** The body as the host will keep it, changed so that the host runs no part of it as a command. Write only such bodies. */
   asText(body: string): string;
   /** The comments of this account on a pull request, oldest first. */
-  own(pullRequest: number): AsyncIterable<{ readonly id: number; readonly body: string }>;
+  own(pullRequest: number): AsyncIterable<OwnComment>;
   /** Returns the comment's id; null if it was written, but the answer was cut off. */
   create(comment: CommentWrite): Promise<number | null>;
   /** Refused with 404 if the comment was deleted. */
   edit(id: number, comment: CommentWrite): Promise<void>;
+}
+
+export interface OwnComment {
+  readonly id: number;
+  readonly body: string;
 }
 
 export interface CommentWrite {

@@ -23,19 +23,25 @@ export function announcementsContract(start: (name: string) => Promise<HostUnder
       const pullRequests = [(await hostGit.mergedPullRequest(number))!];
       const unexpected = () => Promise.reject(new Error("a comment needs no such thing"));
 
-      for (const event of ["GitRepoReady", "GitRepoFailed", "GitRepoFailed", "GitRepoReady", "GitRepoFailed"] as const) {
+      const report = async (event: "GitRepoReady" | "GitRepoFailed") => {
         const message = sampleMessage(event, { pullRequests });
         const rows = () => [{ ...rowOf(message), ...(event === "GitRepoFailed" && { isAlarming: true as const }) }];
         const slots = new SlotMemories();
         const io = { host, http: unexpected, secret: unexpected, now: Date.now, inSlot: slots.inSlot.bind(slots), rows };
         const attempt = attemptOf({ type: "pullRequestComment", body: "" } as const, message, { repository });
         expect(await pullRequestComment.apply(attempt, io, neverAborted)).toEqual({ kind: "delivered" });
-      }
+        return (await Array.fromAsync(comments.own(number))).map((it) => it.body);
+      };
 
-      const bodies = [];
-      for await (const { body } of comments.own(number)) bodies.push(body);
+      for (const event of ["GitRepoReady", "GitRepoFailed"] as const) await report(event);
+      const bodies = await report("GitRepoFailed");
       expect(bodies).toEqual([expect.stringContaining("### ❌ shop failed"), expect.stringContaining("❌ shop failed")]);
       expect(bodies.join().match(/@\w+/g)).toEqual(["@developer"]);
+
+      expect((await report("GitRepoReady"))[1]).toMatch(/^\*\*Now:\*\* ✅ shop is deployed.*\s+Earlier: ❌ shop failed/m);
+      const again = await report("GitRepoFailed");
+      expect(again).toEqual([expect.stringContaining("### ❌ shop failed"), expect.stringContaining("**Now:** ❌ shop failed")]);
+      expect(again.join()).not.toMatch(/@\w/);
     },
   );
 }

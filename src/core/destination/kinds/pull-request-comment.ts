@@ -46,7 +46,7 @@ const schema = z
       .boolean()
       .optional()
       .describe(
-        "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that mentions its author. An edit notifies nobody. Default: false.",
+        "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that mentions its author. An edit notifies nobody. That comment is edited when the failure ends. Default: false.",
       ),
     cherryPicks: z
       .boolean()

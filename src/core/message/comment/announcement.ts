@@ -1,7 +1,7 @@
 import type { PullRequest } from "../../git/relation.ts";
 import { quoted } from "./comment-cause.ts";
 import { verdictLine } from "./comment-verdict.ts";
-import { type Comment, inOrder } from "./comment.ts";
+import { type Comment, commentVerdict, inOrder } from "./comment.ts";
 import { nameText } from "./comment-words.ts";
 import { causeOf } from "./row-cause.ts";
 
@@ -9,7 +9,7 @@ type People = Pick<PullRequest, "author" | "isByApp" | "mergedBy">;
 
 /**
  * The extra comment that tells an author of a failure, because a git host notifies nobody when a comment is edited. It has the
- * verdict on the rows with `isAlarming`, and one cause. It is never edited, so it uses the past tense.
+ * verdict on the rows with `isAlarming`, and one cause. It stays as it is until the failure ends, so it uses the past tense.
  */
 export function announcementBody({ marker, installation = "", rows, targets }: Comment, pullRequest: People): string {
   const sorted = inOrder(rows, targets);
@@ -23,6 +23,19 @@ export function announcementBody({ marker, installation = "", rows, targets }: C
     "",
     "<sub>Signalman's comment above shows the current state.</sub>",
   ].join("\n");
+}
+
+const nowLabel = "**Now:** ";
+/** The hidden lines of an announcement, and then its mention or what an earlier update has put there. */
+const opening = /^((?:<!--.*\r?\n)+)(?:\*\*Now:\*\* .*\s+Earlier: |@\S+ )?/;
+
+/** Puts the current verdict above an announcement's text. The mention is removed, so that no host can notify anybody again. */
+export function updateAnnouncement(body: string, comment: Pick<Comment, "rows" | "targets">): string {
+  return body.replace(opening, (_, hidden: string) => `${hidden}${nowLabel}${commentVerdict(comment)}\n\nEarlier: `);
+}
+
+export function isUpdatedAnnouncement(body: string): boolean {
+  return opening.exec(body)?.[0].includes(nowLabel) === true;
 }
 
 /** `@ada `, or "". A mention cannot be escaped, so the login from the git host is used only if all its characters are safe. */

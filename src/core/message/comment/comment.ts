@@ -28,7 +28,7 @@ export interface Comment {
  */
 export function commentBody({ marker, installation = "", rows, targets }: Comment): string {
   const { quiet, concerned } = splitRows(inStageOrder(inOrder(rows, targets)));
-  const verdict = verdictLine(concerned.length > 0 ? concerned : quiet);
+  const verdict = verdictOf({ quiet, concerned });
   const heading = `### ${verdict}${installation === "" ? "" : ` · ${nameText(installation)}`}`;
   const budget = new Budget(limits.commentBodyMax - marker.length - heading.length - reservedForNotes);
   const fitting = (notes: readonly string[], what: string) => {
@@ -62,6 +62,15 @@ export function commentBody({ marker, installation = "", rows, targets }: Commen
     ...(quiet.length > 0 ? quietDetails(quiet, budget) : []),
     smallPrint([...facts, "kept up to date by Signalman"]),
   ].join("\n");
+}
+
+/** The first line of the default body, without the installation. */
+export function commentVerdict({ rows, targets }: Pick<Comment, "rows" | "targets">): string {
+  return verdictOf(splitRows(inStageOrder(inOrder(rows, targets))));
+}
+
+function verdictOf({ quiet, concerned }: ReturnType<typeof splitRows>): string {
+  return verdictLine(concerned.length > 0 ? concerned : quiet);
 }
 
 /**
