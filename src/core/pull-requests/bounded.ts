@@ -1,6 +1,6 @@
 import { limits } from "../limits.ts";
 import type { Entry } from "./entry.ts";
-import { type Ledger, isOpen } from "./ledger.ts";
+import { type Ledger, isLeaving, isOpen } from "./ledger.ts";
 import { countHashes, withoutHashes } from "./trace.ts";
 
 /** A revert is noticed only for this many of the newest landings, and only for `tracedMs` after a change ran. */
@@ -41,9 +41,10 @@ export function bounded(ledger: Ledger, { now, told, keepsTold }: Bounds): Ledge
 }
 
 /** True if the receiver still has to get a report about the entry. */
-function isReportOwed({ state, version, leftWith }: Entry, told: number): boolean {
+function isReportOwed(entry: Entry, told: number): boolean {
+  const { state, version } = entry;
   // A landing that Fleet has left becomes "rolledBack" only with the next success.
-  const awaitsRollback = leftWith !== undefined && state.word !== "rolledBack" && state.word !== "unchanged";
+  const awaitsRollback = isLeaving(entry) && state.word !== "unchanged";
   return isOpen(state) || version > told || awaitsRollback;
 }
 

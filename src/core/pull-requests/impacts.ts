@@ -1,6 +1,6 @@
 import { type FilePlace, isCleared, nearest } from "./folders.ts";
 import type { Entry } from "./entry.ts";
-import { type Ledger, hasLeft, isOpen, isUndone, withEntries } from "./ledger.ts";
+import { type Ledger, hasLeft, isLeaving, isOpen, isUndone, withEntries } from "./ledger.ts";
 
 export interface ShownChange {
   readonly commit: string;
@@ -41,6 +41,6 @@ export function withImpactsByFiles(ledger: Ledger, places: readonly FilePlace[])
 }
 
 /** True if the entry's change, or its rollback, is not deployed yet. */
-function isUnsettled({ state, leftWith }: Entry): boolean {
-  return isOpen(state) || (leftWith !== undefined && state.word !== "rolledBack");
+function isUnsettled(entry: Entry): boolean {
+  return isOpen(entry.state) || isLeaving(entry);
 }

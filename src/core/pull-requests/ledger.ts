@@ -74,6 +74,11 @@ export function hasLeft({ leftWith }: Entry): boolean {
   return leftWith !== undefined;
 }
 
+/** True if Fleet has left the entry, and its state does not show that yet. A rollback takes nothing from a reverted change. */
+export function isLeaving({ state, leftWith }: Entry): boolean {
+  return leftWith !== undefined && state.word !== "rolledBack" && (state.word !== "reverted" || state.isUnderWay === true);
+}
+
 /** The name of the landing that brought a cherry-picked copy of the entry; undefined if the entry did not come as a copy. */
 export function copiedAs({ carrier }: Entry): string | undefined {
   return carrier?.isCopy === true ? carrier.name : undefined;

@@ -169,8 +169,9 @@ class Moving {
     this.entries.delete(idOf(fresh));
     // An earlier release has stored only the number of a pull request.
     if (known === undefined || known.commit === "") return this.#put(fresh);
-    const { impact, ran, state, version, isLeftOut } = known;
-    this.#put({ ...fresh, impact, ran, state, version, isLeftOut });
+    const { impact, ran, state, version, isLeftOut, details } = known;
+    // A reverted landing that returns with its revert is not judged again, so nothing would restore its details.
+    this.#put({ ...fresh, impact, ran, state, version, isLeftOut, ...(state.word === "reverted" && { details }) });
   }
 
   #isHere(landing: Landing): boolean {

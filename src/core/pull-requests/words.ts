@@ -91,8 +91,9 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
     const { word } = state;
     if ((leftWith !== undefined || entry.content === "undone") && isForOtherTargets(entry, moment))
       return isOpen(state) ? { word: "unchanged" } : undefined;
+    if (word === "reverted")
+      return state.isUnderWay && (hasLeft(entry) ? { word, hasFailed: state.hasFailed, by: state.by } : revertedBy(entry));
     if (leftWith !== undefined) return word === "rolledBack" ? undefined : rolledBack(state, departureFrom(leftWith));
-    if (word === "reverted") return state.isUnderWay && revertedBy(entry);
     const isIdle = hasChangedNothing(entry, isByBundle);
     if (isOpen(state) || hasReturnedOverwritten(entry))
       return isIdle

@@ -8,7 +8,7 @@ import type { Entry } from "../../pull-requests/entry.ts";
 import {
   changesNoBundle,
   copiedAs,
-  hasLeft,
+  hasLeft, isLeaving,
   hasWord,
   isOpen,
   mayHaveChanged,
@@ -36,7 +36,7 @@ function statusOn(commit: string, sources: Sources): OwnStatus | undefined {
   const isUnapplied = commit === rollout.key.commit && rollout.failure !== null && !rollout.applied && !isPartlyApplied(rollout);
   const isBystander = entries.length > 0 && entries.every((it) => it.state.word === "unchanged");
   if (isUnapplied && !isBystander && entries.every((it) => it.state.jobError === undefined)) return undefined;
-  if (entries.some((it) => hasLeft(it) && it.state.word !== "rolledBack")) return undefined;
+  if (entries.some(isLeaving)) return undefined;
   const turn = journal.turns.find((it) => it.commit === commit);
   const changing = withoutUndone(entries, numberPrefixOf(rule)).filter((it) => !isIdle(it));
   if (changing.length === 0) return entries.length === 0 && turn?.change === "some" ? undefined : idleStatus(commit, sources);
@@ -123,12 +123,17 @@ export function isOwnOutcomeDue(sources: Sources): boolean {
 export function resultsByApp(commitResults: readonly CommitResult[], sources: Sources): readonly CommitResult[] {
   if (!marksByApp(sources.rule)) return commitResults;
   return commitResults.filter(({ commit, result }) => {
-    if (result === "rolledBack") return true;
+    if (result === "rolledBack") return !sources.ledger.entries.some((it) => it.commit === commit && isRevertedFailure(it));
     const { shows } = sources.journal.turns.find((it) => it.commit === commit) ?? {};
     const own = statusOn(commit, sources);
     // The ledger may have forgotten a commit that has its outcome.
     return own === undefined ? shows !== "ended" : shows !== shownAs(own);
   });
+}
+
+/** Its commit is red already, and "Reverted by" stays true during a rollback. */
+function isRevertedFailure({ state }: Entry): boolean {
+  return state.word === "reverted" && state.hasFailed === true;
 }
 
 /** The value of `Message.own`. */
