@@ -17,6 +17,7 @@ import { notOnHost } from "./commit-marks.ts";
 import type { Attempt, Destination, DestinationIo, SlotMemory } from "./destination.ts";
 import { inSettledSlot } from "./in-settled-slot.ts";
 import { remarkOf } from "./remark.ts";
+import { type Stamp, filterByStamp, stampOf, withStamp, withoutStamp } from "./repository-stamp.ts";
 import { templateFailed } from "./rendered.ts";
 import { type Told, isNews, nothingTold, showsOpenFailure, toldAfter, toldIn, withTold } from "./told-failures.ts";
 import { writerKey } from "./writer-key.ts";
@@ -97,7 +98,8 @@ async function put(place: Place, io: DestinationIo): Promise<Outcome & { readonl
     try {
       const targets = rule.targets.targets.map((it) => it.name);
       const body = renderComment(attempt.config, { marker, rows, targets, pullRequest, installation: rule.installation });
-      await reconcileComment({ place, marker, announcementMarker, rows, targets, body, memory, progress }, io);
+      const stamp = stampOf(repositoryKey(repository), rows);
+      await reconcileComment({ place, marker, announcementMarker, stamp, rows, targets, body, memory, progress }, io);
       return { kind: "delivered" };
     } catch (error) {
       if (error instanceof TemplateError) return templateFailed("pullRequestComment.body", `failed at ${error.message}`);
@@ -113,6 +115,7 @@ interface Writing {
   readonly place: Place;
   readonly marker: string;
   readonly announcementMarker: string;
+  readonly stamp: Stamp;
   readonly rows: readonly CommentRow[];
   readonly targets: readonly string[];
   readonly body: string;
@@ -140,7 +143,7 @@ async function reconcileComment(writing: Writing, io: DestinationIo): Promise<vo
   const content = contentOf(writing, told);
   progress.isWrite = true;
   memory.set(null);
-  remember(memory, { id: await place.comments.create(writeOf(place, content.body)), ...content });
+  remember(memory, { id: await place.comments.create(writeOf(writing, content.body)), ...content });
 }
 
 /** Any other message only edits a comment that is there. A pull request's own bundles can have an outcome before their GitRepo. */
@@ -159,7 +162,7 @@ async function announce(writing: Writing, before: Told): Promise<Told> {
     pullRequest,
   );
   beginAnnouncementWrite(writing);
-  await comments.create({ pullRequest: pullRequest.number, body: comments.asText(withTold(text, told)), worth: "outcome" });
+  await comments.create({ ...writeOf(writing, comments.asText(withTold(text, told))), worth: "outcome" });
   return told;
 }
 
@@ -174,7 +177,7 @@ async function followUp(writing: Writing, { id, body }: OwnComment, comment: Kno
   const updated = place.comments.asText(updateAnnouncement(body, writing));
   if (hashOf(updated) === hashOf(body)) return;
   beginAnnouncementWrite(writing);
-  await place.comments.edit(id, writeOf(place, updated));
+  await place.comments.edit(id, writeOf(writing, updated));
 }
 
 /** Whatever becomes of the write, the next try must read the conversation again. */
@@ -199,7 +202,7 @@ async function edit(writing: Writing, known: Known, io: DestinationIo): Promise<
   progress.isWrite = true;
   memory.set(null);
   try {
-    await place.comments.edit(known.id, writeOf(place, content.body));
+    await place.comments.edit(known.id, writeOf(writing, content.body));
     remember(memory, { id: known.id, ...content });
     return true;
   } catch (error) {
@@ -221,8 +224,10 @@ function remember(memory: SlotMemory, { id, body, told }: { id: number | null; b
   memory.set(typeof id === "number" ? JSON.stringify({ id, hash: hashOf(body), told } satisfies Known) : null);
 }
 
-function writeOf({ pullRequest, attempt }: Place, body: string): CommentWrite {
-  return { pullRequest: pullRequest.number, body, worth: attempt.message.isUnchanged === true ? "unchangedRows" : "outcome" };
+/** The stamp is not part of any comparison, so that it causes no write. */
+function writeOf({ place: { pullRequest, attempt }, stamp }: Writing, body: string): CommentWrite {
+  const worth = attempt.message.isUnchanged === true ? "unchangedRows" : "outcome";
+  return { pullRequest: pullRequest.number, body: withStamp(body, stamp), worth };
 }
 
 interface Conversation {
@@ -234,9 +239,12 @@ interface Conversation {
 
 /** Finds our first comment with the marker. The author counts too, because others can copy the marker. */
 async function find(writing: Writing): Promise<Conversation> {
-  const { place, marker, announcementMarker, rows } = writing;
+  const { place, marker, announcementMarker, stamp, rows } = writing;
   const own = await Array.fromAsync(place.comments.own(place.pullRequest.number));
-  const marked = (wanted: string) => own.filter((it) => hasCommentMarker(it.body, wanted));
+  const marked = (wanted: string) => {
+    const ofAnyName = own.filter((it) => hasCommentMarker(it.body, wanted));
+    return filterByStamp(ofAnyName, stamp).map((it) => ({ id: it.id, body: withoutStamp(it.body) }));
+  };
   const [[comment], announcements] = [marked(marker), marked(announcementMarker)];
   const toldInComment = comment === undefined ? nothingTold : toldIn(comment.body);
   // An announcement that the comment does not count yet was written just before a crash or an error.

@@ -78,6 +78,6 @@ function rowKey({ gitRepo, target }: CommentRow): string {
   return keyOf(gitRepo, target);
 }
 
-function keyOf(...parts: readonly string[]): string {
+export function keyOf(...parts: readonly string[]): string {
   return hash("sha256", JSON.stringify(parts)).slice(0, 8);
 }

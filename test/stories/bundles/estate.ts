@@ -114,6 +114,7 @@ export async function startEstate(options: EstateOptions) {
     spec: specOf(stage.receiverUrl, options),
     /** By commit: the bundles that Fleet reads from it. */
     trees,
+    heads,
     merges,
     hasStatusesByApp: options.status?.scope === "apps",
     publish,
