@@ -61,9 +61,22 @@ test("an emoji, which GitHub refuses in a description, keeps no status from bein
   expect(shown).toEqual(["success", "Fleet could not apply this commit: set image.tag"]);
 });
 
-test("a status has no link without targetUrl", async () => {
+const pullRequestAt = (url: string) => ({ number: 7, title: "", url, mergeCommit: commit, headSha: "" });
+
+test.each([
+  ["https://github.com/acme/shop/pull/7", /^https:\/\/github\.com\/acme\/shop\/pull\/7$/],
+  ["", /^https:\/\/github\.com\/acme\/shop\/commit\/[0-9a-f]{40}$/],
+  ["javascript:alert(1)", /\/commit\//],
+])("without targetUrl or a board, a status links to its pull request at %j, or else to its commit", async (url, link) => {
+  await apply("", { pullRequests: [pullRequestAt(url)] });
+  expect(urls()).toEqual([expect.stringMatching(link)]);
+});
+
+test("a status is not posted again only because its pull request has become known", async () => {
   await apply("");
-  expect(urls()).toEqual([null]);
+  under.restart();
+  await apply("", { pullRequests: [pullRequestAt("https://github.com/acme/shop/pull/7")], verify: true });
+  expect(urls()).toEqual([`https://github.com/acme/shop/commit/${commit}`]);
 });
 
 test("the same status with the same targetUrl is not posted again after a restart or a lost answer; with another one it is", async () => {

@@ -2,6 +2,7 @@ import type { Outcome } from "../core/delivery/stream/outcome.ts";
 import { repositoryKeyOf } from "../core/git/parse-repository.ts";
 import { limits } from "../core/limits.ts";
 import { templateContext } from "../core/message/event-document.ts";
+import { changeUrl } from "../core/message/links/commit-urls.ts";
 import { renderUrl } from "../core/message/webhook/render-url.ts";
 import { withoutEmoji } from "../core/message/status/without-emoji.ts";
 import type { CommitStatusConfig } from "../core/notification/rule.ts";
@@ -68,10 +69,12 @@ function statusMark(
     contentOf: (write) => contentOf({ ...write, ...shared }),
     async ask({ statuses }, { sha }) {
       const found = await statuses.find(sha, shared.context);
-      return found === null ? nothingShown : { id: 0, ...contentOf(found) };
+      // The default link is not compared: it can change when the pull request becomes known, which must not cost a write.
+      return found === null ? nothingShown : { id: 0, ...contentOf({ ...found, targetUrl: shared.targetUrl && found.targetUrl }) };
     },
     async write({ statuses }, { sha, state, description, worth }) {
-      const write = () => statuses.write(sha, { state, description, ...shared }, { gitRepo, worth });
+      const targetUrl = shared.targetUrl || changeUrl(attempt.message, sha);
+      const write = () => statuses.write(sha, { state, description, ...shared, targetUrl }, { gitRepo, worth });
       const coming = { ...place, sha, isOwnCommit: sha === commit, isOutcome: state !== "pending", now: io.now() };
       if (io.otherWriters === undefined) await write();
       else {

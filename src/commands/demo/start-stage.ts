@@ -47,13 +47,13 @@ export async function startStage(options: StageOptions): Promise<Stage> {
     `--workload-kubeconfig=${workloadKubeconfig}`,
     `--workload-workspace=${demoNames.namespace}`,
   ];
-  const product = new ProductProcess(productOptions(world, access, options));
   const takenOver = new AbortController();
+  let product: ProductProcess | null = null;
   let page: DemoPage | null = null;
   let board: Board | null = null;
   const close = async () => {
     await Promise.all([page?.close(), board?.close()]);
-    await product.stop();
+    await product?.stop();
     await Promise.all([world.close(), downstream.close()]);
     await rm(directory, { recursive: true, force: true });
   };
@@ -63,10 +63,10 @@ export async function startStage(options: StageOptions): Promise<Stage> {
     demoNotification(world);
     const onAct = () => takenOver.abort(new Error("the user has taken over"));
     const explaining = () => explainNow(access, signal);
-    if (port !== null) {
-      board = await startDemoBoard(kubeconfig);
+    if (port !== null) board = await startDemoBoard(kubeconfig);
+    product = new ProductProcess(productOptions(world, board ? [...access, `--board-url=${board.url}`] : access, options));
+    if (port !== null && board !== null)
       page = await startDemoPage({ world, product, port, explain: explaining, onAct, boardUrl: board.url });
-    }
     await product.start();
   } catch (error) {
     await close();
@@ -92,7 +92,7 @@ async function explainNow(access: readonly string[], signal: AbortSignal): Promi
 }
 
 /** The product's flags and variables. Signalman reaches the simulators on this machine and nothing else. */
-function productOptions(world: DemoWorld, access: readonly string[], { logLevel, stderr }: StageOptions): ProductProcessOptions {
+function productOptions(world: DemoWorld, flags: readonly string[], { logLevel, stderr }: StageOptions): ProductProcessOptions {
   const { app, privateKey } = world.gitHub.installations;
   // The log would clutter the story, so only errors are shown by default.
   const shown = logLevels.indexOf(logLevel === "info" ? "error" : logLevel);
@@ -104,7 +104,7 @@ function productOptions(world: DemoWorld, access: readonly string[], { logLevel,
       "--ops-port=0",
       "--require-secret-label",
       "--allow-egress=127.0.0.1/32",
-      ...access,
+      ...flags,
       `--log-level=${shown < logLevels.indexOf("info") ? logLevel : "info"}`,
     ],
     // POD_UID lets a restarted process take over its own Lease at once, as in a Pod.

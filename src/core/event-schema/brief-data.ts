@@ -19,7 +19,7 @@ export const briefSchema = z
         }),
       )
       .describe(
-        "The first 3 pull requests and a link to the others, or else the commit; then rollout.workloadUrl, and boardUrl for a failure or a warning. Without those whose page is not known",
+        "The first 3 pull requests and a link to the others, or else the commit; then rollout.workloadUrl, and boardUrl for a failure or a warning. A failure without any of these links to the GitRepo's current commit. Without those whose page is not known",
       ),
     text: z
       .string()

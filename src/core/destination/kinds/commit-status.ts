@@ -26,7 +26,7 @@ export interface CommitStatusConfig {
   readonly context: string;
   /** A template; "" for the texts of core/message/status/status-description.ts. */
   readonly description: string;
-  /** The URL that the status links to, a template after the host; "" for no link. */
+  /** The URL that the status links to, a template after the host; "" for the default link. */
   readonly targetUrl: string;
   /** Set if the status is a gate (core/gate). */
   readonly healthyForMs?: number;
@@ -83,7 +83,7 @@ const schema = z
     targetUrl: statusUrlSchema
       .optional()
       .describe(
-        "The URL that the status links to: http or https. The part after the host may be a template; inserted values are percent-encoded. Default: no link.",
+        "The URL that the status links to: http or https. The part after the host may be a template; inserted values are percent-encoded. Default: the board, or else the pull request or the commit.",
       ),
   })
   .describe("A commit status on the commit that is deployed.");

@@ -28,22 +28,25 @@ export function briefOf(message: Message): Brief {
   const workload = linkOf({ title: workloadLinkTitle, url: message.rollout.workloadUrl ?? "" });
   const isTrouble = message.rollout.failure !== null || message.event === "AppWarning";
   const board = linkOf({ title: "See it on the board", url: isTrouble ? appLink(message) : "" });
+  // The board's link is fitted first, because its page has all the others. It is shown last.
+  const wanted = [
+    ...(board.url === "" ? [] : [board]),
+    ...(verdict === undefined ? [] : changesOf(message)),
+    ...(wholeCause === "" || workload.url === "" ? [] : [workload]),
+  ];
+  // For a failure without another link. The title names no change, because the commit need not be the cause.
+  const commit = linkOf({ title: `Current commit of ${gitRepo.name}`, url: commitUrls(message).commitUrl });
   const { headline, cause, names, links } = fitBrief({
     headline: [message.installation, firstLineOf(message, verdict && { ...verdict, ...named })].filter(Boolean).join(": "),
     ...linesBelow(message, wholeCause),
-    // The board's link is fitted first, because its page has all the others. It is shown last.
-    links: [
-      ...(board.url === "" ? [] : [board]),
-      ...(verdict === undefined ? [] : changesOf(message)),
-      ...(wholeCause === "" || workload.url === "" ? [] : [workload]),
-    ],
+    links: message.rollout.failure !== null && wanted.every((it) => it.url === "") ? [...wanted, commit] : wanted,
   });
-  const changes = links.filter((it) => it !== workload && it !== board);
+  const changes = links.filter((it) => it !== workload && it !== board && it !== commit);
   return {
     headline,
     cause,
     names,
-    links: [...changes, ...[workload, board].filter((it) => links.includes(it))].filter((it) => it.url !== ""),
+    links: [...changes, ...[workload, board, commit].filter((it) => links.includes(it))].filter((it) => it.url !== ""),
     text: [headline, cause, names, ...changes.map((it) => `${it.title} ${it.byline}`.trim())].filter(Boolean).join(" · "),
     apps: (gitRepo.name === "" ? [] : named.apps).map(({ before = "", ...app }) => ({
       name: app.name,

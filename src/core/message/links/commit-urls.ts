@@ -3,6 +3,7 @@ import { pageOf, publicPagesOf } from "../../destination/pages.ts";
 import { parseRepository } from "../../git/parse-repository.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Message } from "../message.ts";
+import { concernedBy } from "../pull-request-view.ts";
 
 /** Copies the address of the git host's web pages from the rule into the message, so that a retry has the same links. */
 export function withPagesOf(rule: Rule | null, message: Message): Message {
@@ -18,4 +19,11 @@ export function commitUrls(message: Message): { readonly commitUrl: string; read
   // The hosts show nothing between a commit and an older one, so a rollback links to what it takes away.
   const range = rolledBackFrom === "" ? [rolledBackTo || lastDeployedCommit, commit] : [commit, rolledBackFrom];
   return { commitUrl: pageOf([commit], { repository, pages }), compareUrl: pageOf(range, { repository, pages }) };
+}
+
+/** The page of the message's pull request with this head or merge commit, or else of the commit; "" if neither is known. */
+export function changeUrl(message: Message, commit: string): string {
+  const pullRequest = concernedBy(message).find((it) => it.mergeCommit === commit || it.headSha === commit);
+  const url = URL.parse(pullRequest?.url ?? "");
+  return url !== null && /^https?:$/.test(url.protocol) ? url.href : commitUrls({ ...message, commit }).commitUrl;
 }

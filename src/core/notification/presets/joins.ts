@@ -2,7 +2,11 @@ import { type DestinationConfig, isWebhook } from "../../destination/kinds.ts";
 import type { Preset } from "./preset.ts";
 import { presets } from "./presets.ts";
 
-const byBody = new Map(Object.values(presets).flatMap((it) => (it.joins ? [[it.webhook.body, it.joins] as const] : [])));
+const byBody = new Map(
+  Object.values(presets).flatMap(({ webhook, formerBody = webhook.body, joins }) =>
+    joins ? [webhook.body, formerBody].map((body) => [body, joins] as const) : [],
+  ),
+);
 
 /**
  * What the apps of one cause share at this destination; undefined if nothing. Only a shipped body is known to be read by people.

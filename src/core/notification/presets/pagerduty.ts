@@ -4,11 +4,14 @@ import type { Preset } from "./preset.ts";
 
 const harmsThatWait = harms.filter((it) => !troubles[it].pages).map((it) => `harm != "${it}"`);
 
+const briefLinks = `{{#if brief.links}}"links": [{{#each brief.links}}{ "href": "{{url}}", "text": "{{title}}" }{{#unless @last}}, {{/unless}}{{/each}}],{{/if}}`;
+const boardLinkOnly = `{{#if boardUrl}}"links": [{ "href": "{{boardUrl}}", "text": "See it on the board" }],{{/if}}`;
+
 // dedup_key may never change, or the alerts that are open during an upgrade would never be resolved.
-const body = `{
+const bodyWith = (links: string) => `{
   "event_action": "{{#if rollout.failure}}trigger{{else}}{{#if (eq type 'ClusterOffline')}}trigger{{else}}resolve{{/if}}{{/if}}",
   "dedup_key": "{{#if installation}}{{installation}}/{{/if}}fleet/{{alertKey}}",
-  {{#if boardUrl}}"links": [{ "href": "{{boardUrl}}", "text": "See it on the board" }],{{/if}}
+  ${links}
   "payload": {
     "summary": "{{#if installation}}{{installation}}: {{/if}}{{summary}}",
     "severity": "error",
@@ -26,6 +29,7 @@ export const pagerDuty: Preset = {
   when: `type == "ClusterOffline" || (${[...harmsThatWait, "(rollout.failure != null || endsFailure)"].join(" && ")})`,
   // While the git host is down, a page waits this long for the order of the commits.
   timing: { maxHold: "30s" },
-  webhook: { url: "https://events.pagerduty.com/v2/enqueue", body },
+  webhook: { url: "https://events.pagerduty.com/v2/enqueue", body: bodyWith(briefLinks) },
+  formerBody: bodyWith(boardLinkOnly),
   example: { auth: { body: { field: "routing_key", secretRef: { name: "pagerduty", key: "routingKey" } } } },
 };

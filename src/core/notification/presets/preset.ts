@@ -17,6 +17,8 @@ export interface Preset {
   readonly events: readonly EventType[];
   /** What the apps of one cause share, also across GitRepos. Read it with `joinsOf`. */
   readonly joins?: "message" | "alert";
+  /** The body of release 0.5.0, if it has changed since. A copy of it is still joined. */
+  readonly formerBody?: string;
   /** The preset's own condition. If the user writes a `when` too, both must be true. */
   readonly when?: string;
   /** The default timing for this destination. It does not change the Notification's other destinations. */
