@@ -68,7 +68,8 @@ function rowsIn(text: string, { state, isFolded }: Pick<TableRow, "state" | "isF
   const print = /^<sub>(.*)<\/sub>/m.exec(text)?.[1]?.split(" · ") ?? [];
   const common = new Map(print.map((it) => [it.split(" ", 1).join().toLowerCase(), it.slice(it.indexOf(" ") + 1)]));
   const [titles = [], ...lines] = (text.match(/^\| .* \|$/gm) ?? []).map((line) => line.slice(2, -2).split(/ [|·] /));
-  return (common.has("clusters") ? [[]] : lines).map((cells) => {
+  const counts = print.find((it) => it.includes(" clusters ready"))?.replace(" clusters ready", "");
+  return (counts === undefined ? lines : [[]]).map((cells) => {
     const cell = (title: string) => cells[titles.indexOf(title)] ?? common.get(title.toLowerCase());
     const [, name = "", target = cell("Stage") ?? ""] = /^(.*?)(?: \((.*)\))?$/.exec(cell("GitRepo") ?? "") ?? [];
     return {
@@ -76,7 +77,7 @@ function rowsIn(text: string, { state, isFolded }: Pick<TableRow, "state" | "isF
       target: target === "other clusters" ? "" : target,
       state: cell("State") ?? state,
       commit: cell("Commit") ?? "",
-      clusters: cell("Clusters") ?? "",
+      clusters: counts ?? cell("Clusters ready") ?? "",
       isFolded,
     };
   });

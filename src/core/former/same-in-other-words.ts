@@ -37,11 +37,20 @@ export function isSameStatus(shown: string, text: string): boolean {
   );
 }
 
-/** True if the comment `body` only says in other words what 0.3.0 has written as `shown`. */
-export function isSameComment(shown: string, body: string): boolean {
+/** True if the comment `wanted` only says in other words what a release up to 0.5.0 has written as `shown`. */
+export function isSameComment(shown: string, wanted: string): boolean {
+  const body = withUnnamedCounts(wanted);
+  if (shown.replaceAll("\r\n", "\n").trimEnd() === body.trimEnd()) return true;
   if (!isReworded(shown, body) && !hasOnlyOtherPlaces(shown, body)) return false;
   const [before, after] = [factsIn(withoutOthersVersions(shown.replace(formerNote, ""), body)), factsIn(body)];
   return before.marks === after.marks && isWithin(before.words, after.words) && isWithin(after.words, before.words);
+}
+
+/** Up to 0.5.0, a comment did not say that it counts the ready clusters. */
+function withUnnamedCounts(body: string): string {
+  return body
+    .replaceAll(/^(\| .* Clusters) ready\b/gm, "$1")
+    .replaceAll(/^(<sub>.* · )(\d+\/\d+) clusters ready/gm, "$1clusters $2");
 }
 
 /** 0.3.0 named the GitRepos in a first line about rows with different apps. */

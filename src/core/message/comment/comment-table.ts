@@ -28,14 +28,14 @@ export function rowsText(rows: readonly CommentRow[], { showsState }: { showsSta
     hasGitRepos ? !differs(namespaceOf) && `Namespace ${nameText(namespaceOf(first))}` : `GitRepo ${gitRepo}`,
     !hasTargets && first.target !== "" && `stage ${targetOf(first)}`,
     !hasCommits && `commit ${commitOf(first)}`,
-    !isTable && `clusters ${clusters(first)}`,
+    !isTable && clusters(first, " clusters ready"),
   ].filter((it) => it !== false);
   if (!isTable) return { table: [], facts };
   const nameOf = rowNaming(rows);
   const hasVersions = new Set(rows.map(versionOf).filter(Boolean)).size > 1;
   const details: Column[] = [
     ...(hasVersions ? [["Version", (row) => versionOf(row) || "–"] satisfies Column] : []),
-    ["Clusters", clusters],
+    ["Clusters ready", clusters],
     ...(hasCommits ? [["Commit", commitOf] satisfies Column] : []),
   ];
   const columns: Column[] = [
@@ -79,6 +79,7 @@ function tableLine(cells: readonly string[]): string {
   return `| ${cells.join(" | ")} |`;
 }
 
-export function clusters({ ready, total, offline }: CommentRow): string {
-  return offline > 0 ? `${ready}/${total}, ${offline} offline` : `${ready}/${total}`;
+/** `unit` says what is counted, unless a column's title does. */
+export function clusters({ ready, total, offline }: CommentRow, unit = ""): string {
+  return `${ready}/${total}${unit}${offline > 0 ? `, ${offline} offline` : ""}`;
 }
