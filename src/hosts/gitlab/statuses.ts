@@ -28,7 +28,8 @@ export function gitLabStatuses(project: Project): HostStatuses {
         const [job] = await newestJobs(project, sha, { name });
         const link = targetUrl.length > linkMax ? "" : targetUrl;
         // The text of a running job cannot change, and a repeated outcome would add a job.
-        const hasText = job?.description === description && (job.target_url ?? "") === link;
+        // A write without a link would leave the job's link as it is.
+        const hasText = job?.description === description && (link === "" || job.target_url === link);
         if (job?.status === words[state] && (state === "pending" || hasText)) return job.id;
         const body = {
           state: words[state],
