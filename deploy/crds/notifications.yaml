@@ -427,7 +427,7 @@ spec:
                                 type: boolean
                               targetUrl:
                                 description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                  percent-encoded. Default: no link."
+                                  percent-encoded. Default: the board, or else the pull request or the commit."
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                 minLength: 1
@@ -474,7 +474,8 @@ spec:
                                 maxLength: 32768
                               announceFailures:
                                 description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                  mentions its author. An edit notifies nobody. Default: false."
+                                  mentions its author. An edit notifies nobody. That comment is edited when the failure ends.
+                                  Default: false."
                                 type: boolean
                               cherryPicks:
                                 description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
@@ -694,7 +695,7 @@ spec:
                                 type: boolean
                               targetUrl:
                                 description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                  percent-encoded. Default: no link."
+                                  percent-encoded. Default: the board, or else the pull request or the commit."
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                 minLength: 1
@@ -717,7 +718,8 @@ spec:
                                 maxLength: 32768
                               announceFailures:
                                 description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                  mentions its author. An edit notifies nobody. Default: false."
+                                  mentions its author. An edit notifies nobody. That comment is edited when the failure ends.
+                                  Default: false."
                                 type: boolean
                               cherryPicks:
                                 description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
@@ -869,7 +871,7 @@ spec:
                                     message: expected 0s to 1h
                               targetUrl:
                                 description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                  percent-encoded. Default: no link."
+                                  percent-encoded. Default: the board, or else the pull request or the commit."
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                 minLength: 1
@@ -892,7 +894,8 @@ spec:
                                 maxLength: 32768
                               announceFailures:
                                 description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                  mentions its author. An edit notifies nobody. Default: false."
+                                  mentions its author. An edit notifies nobody. That comment is edited when the failure ends.
+                                  Default: false."
                                 type: boolean
                               cherryPicks:
                                 description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
@@ -1886,7 +1889,7 @@ spec:
                                       type: boolean
                                     targetUrl:
                                       description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                        percent-encoded. Default: no link."
+                                        percent-encoded. Default: the board, or else the pull request or the commit."
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                       minLength: 1
@@ -1934,7 +1937,8 @@ spec:
                                       maxLength: 32768
                                     announceFailures:
                                       description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                        mentions its author. An edit notifies nobody. Default: false."
+                                        mentions its author. An edit notifies nobody. That comment is edited when the failure
+                                        ends. Default: false."
                                       type: boolean
                                     cherryPicks:
                                       description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
@@ -2155,7 +2159,7 @@ spec:
                                       type: boolean
                                     targetUrl:
                                       description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                        percent-encoded. Default: no link."
+                                        percent-encoded. Default: the board, or else the pull request or the commit."
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                       minLength: 1
@@ -2178,7 +2182,8 @@ spec:
                                       maxLength: 32768
                                     announceFailures:
                                       description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                        mentions its author. An edit notifies nobody. Default: false."
+                                        mentions its author. An edit notifies nobody. That comment is edited when the failure
+                                        ends. Default: false."
                                       type: boolean
                                     cherryPicks:
                                       description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
@@ -2331,7 +2336,7 @@ spec:
                                           message: expected 0s to 1h
                                     targetUrl:
                                       description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                        percent-encoded. Default: no link."
+                                        percent-encoded. Default: the board, or else the pull request or the commit."
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                       minLength: 1
@@ -2354,7 +2359,8 @@ spec:
                                       maxLength: 32768
                                     announceFailures:
                                       description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                        mentions its author. An edit notifies nobody. Default: false."
+                                        mentions its author. An edit notifies nobody. That comment is edited when the failure
+                                        ends. Default: false."
                                       type: boolean
                                     cherryPicks:
                                       description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."

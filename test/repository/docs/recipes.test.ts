@@ -104,11 +104,11 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/pagerduty.yaml AppFailed
     POST https://events.pagerduty.com/v2/enqueue
-    {"routing_key":"***","event_action":"trigger","dedup_key":"fleet/fleet-default/shop//shop-web","payload":{"summary":"fleet-default/shop: web 2.4.0 → 2.4.1 failed on 2 of 40 clusters: Deployment.apps \\"web\\": spec.selector: field is immutable (on c1, c7)","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f","apps":[{"name":"web","namespace":"shop","bundle":"shop-web"}],"changes":[{"title":"Raise the memory limit","url":"https://github.com/acme/shop/pull/12","byline":"by ada"}]}}}
+    {"routing_key":"***","event_action":"trigger","dedup_key":"fleet/fleet-default/shop//shop-web","links":[{"href":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"}],"payload":{"summary":"fleet-default/shop: web 2.4.0 → 2.4.1 failed on 2 of 40 clusters: Deployment.apps \\"web\\": spec.selector: field is immutable (on c1, c7)","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f","apps":[{"name":"web","namespace":"shop","bundle":"shop-web"}],"changes":[{"title":"Raise the memory limit","url":"https://github.com/acme/shop/pull/12","byline":"by ada"}]}}}
 
     docs/recipes/pagerduty.yaml AppRecovered
     POST https://events.pagerduty.com/v2/enqueue
-    {"routing_key":"***","event_action":"resolve","dedup_key":"fleet/fleet-default/shop//shop-web","payload":{"summary":"fleet-default/shop: web 2.4.0 → 2.4.1 has stopped failing on 40 clusters","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f","apps":[{"name":"web","namespace":"shop","bundle":"shop-web"}],"changes":[{"title":"Raise the memory limit","url":"https://github.com/acme/shop/pull/12","byline":"by ada"}]}}}
+    {"routing_key":"***","event_action":"resolve","dedup_key":"fleet/fleet-default/shop//shop-web","links":[{"href":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"}],"payload":{"summary":"fleet-default/shop: web 2.4.0 → 2.4.1 has stopped failing on 40 clusters","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f","apps":[{"name":"web","namespace":"shop","bundle":"shop-web"}],"changes":[{"title":"Raise the memory limit","url":"https://github.com/acme/shop/pull/12","byline":"by ada"}]}}}
 
     docs/recipes/slack-api.yaml AppFailed
     POST https://slack.com/api/chat.postMessage

@@ -559,7 +559,7 @@ spec:
                                 type: boolean
                               targetUrl:
                                 description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                  percent-encoded. Default: no link."
+                                  percent-encoded. Default: the board, or else the pull request or the commit."
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                 minLength: 1
@@ -606,7 +606,8 @@ spec:
                                 maxLength: 32768
                               announceFailures:
                                 description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                  mentions its author. An edit notifies nobody. Default: false."
+                                  mentions its author. An edit notifies nobody. That comment is edited when the failure ends.
+                                  Default: false."
                                 type: boolean
                               cherryPicks:
                                 description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
@@ -847,7 +848,7 @@ spec:
                                 type: boolean
                               targetUrl:
                                 description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                  percent-encoded. Default: no link."
+                                  percent-encoded. Default: the board, or else the pull request or the commit."
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                 minLength: 1
@@ -870,7 +871,8 @@ spec:
                                 maxLength: 32768
                               announceFailures:
                                 description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                  mentions its author. An edit notifies nobody. Default: false."
+                                  mentions its author. An edit notifies nobody. That comment is edited when the failure ends.
+                                  Default: false."
                                 type: boolean
                               cherryPicks:
                                 description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
@@ -1036,7 +1038,7 @@ spec:
                                     message: expected 0s to 1h
                               targetUrl:
                                 description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                  percent-encoded. Default: no link."
+                                  percent-encoded. Default: the board, or else the pull request or the commit."
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                 minLength: 1
@@ -1059,7 +1061,8 @@ spec:
                                 maxLength: 32768
                               announceFailures:
                                 description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                  mentions its author. An edit notifies nobody. Default: false."
+                                  mentions its author. An edit notifies nobody. That comment is edited when the failure ends.
+                                  Default: false."
                                 type: boolean
                               cherryPicks:
                                 description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
@@ -2218,7 +2221,7 @@ spec:
                                       type: boolean
                                     targetUrl:
                                       description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                        percent-encoded. Default: no link."
+                                        percent-encoded. Default: the board, or else the pull request or the commit."
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                       minLength: 1
@@ -2266,7 +2269,8 @@ spec:
                                       maxLength: 32768
                                     announceFailures:
                                       description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                        mentions its author. An edit notifies nobody. Default: false."
+                                        mentions its author. An edit notifies nobody. That comment is edited when the failure
+                                        ends. Default: false."
                                       type: boolean
                                     cherryPicks:
                                       description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
@@ -2508,7 +2512,7 @@ spec:
                                       type: boolean
                                     targetUrl:
                                       description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                        percent-encoded. Default: no link."
+                                        percent-encoded. Default: the board, or else the pull request or the commit."
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                       minLength: 1
@@ -2531,7 +2535,8 @@ spec:
                                       maxLength: 32768
                                     announceFailures:
                                       description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                        mentions its author. An edit notifies nobody. Default: false."
+                                        mentions its author. An edit notifies nobody. That comment is edited when the failure
+                                        ends. Default: false."
                                       type: boolean
                                     cherryPicks:
                                       description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
@@ -2698,7 +2703,7 @@ spec:
                                           message: expected 0s to 1h
                                     targetUrl:
                                       description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                        percent-encoded. Default: no link."
+                                        percent-encoded. Default: the board, or else the pull request or the commit."
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                       minLength: 1
@@ -2721,7 +2726,8 @@ spec:
                                       maxLength: 32768
                                     announceFailures:
                                       description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                        mentions its author. An edit notifies nobody. Default: false."
+                                        mentions its author. An edit notifies nobody. That comment is edited when the failure
+                                        ends. Default: false."
                                       type: boolean
                                     cherryPicks:
                                       description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."

@@ -20,7 +20,7 @@ test("what is equal in all rows stands once, and so does an error that differs o
     **4 clusters failed in test and prod: test-1, test-2, prod-1 and 1 more**
     > not ready: Deployment web: new Pods are not ready
 
-    | Stage | State | Clusters |
+    | Stage | State | Clusters ready |
     |:--|:--|:--|
     | dev | ✅ Deployed | 3/3 |
     | test | ❌ Failed | 1/3 |

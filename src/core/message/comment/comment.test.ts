@@ -41,7 +41,7 @@ describe("the default comment", () => {
 
       </details>
 
-      | GitRepo | State | Clusters |
+      | GitRepo | State | Clusters ready |
       |:--|:--|:--|
       | pay (prod) | ↩️ Rolled back to 1d0c3e2f4a6b8c0d2e4f6a8b0c2d4e6f8a0b2c4d | 40/40 |
       | shop (dev) | ✅ Deployed | 3/3 |
@@ -60,7 +60,7 @@ describe("the default comment", () => {
 
       <details><summary>2 GitRepos were not changed by the latest commit</summary>
 
-      | GitRepo | State | Clusters |
+      | GitRepo | State | Clusters ready |
       |:--|:--|:--|
       | a | ➖ No changes | 3/3 |
       | b | ➖ No changes | 3/3 |
@@ -69,7 +69,7 @@ describe("the default comment", () => {
 
       </details>
 
-      <sub>GitRepo fleet-default/shop · stage dev · commit 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f · clusters 3/3 · kept up to date by Signalman</sub>"
+      <sub>GitRepo fleet-default/shop · stage dev · commit 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f · 3/3 clusters ready · kept up to date by Signalman</sub>"
     `);
   });
 
@@ -143,7 +143,7 @@ describe("untrusted text does nothing", () => {
 
       </details>
 
-      <sub>GitRepo fleet-default/shop · commit 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f · clusters 3/3 · kept up to date by Signalman</sub>"
+      <sub>GitRepo fleet-default/shop · commit 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f · 3/3 clusters ready · kept up to date by Signalman</sub>"
     `);
     expect(body.split(marker)).toHaveLength(2);
   });
@@ -154,7 +154,7 @@ describe("untrusted text does nothing", () => {
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
       ### ✅ ​/x.test) www​.x.test \\|x\\| is deployed to 3 clusters
 
-      <sub>GitRepo a\\|b\\\`c\\\` @​octocat #​12 &lt;!-- x --&gt; &lt;b&gt; \\[l\\](https:​//x.test) www​.x.test \\|x\\| · commit main\\|x · clusters 3/3 · kept up to date by Signalman</sub>"
+      <sub>GitRepo a\\|b\\\`c\\\` @​octocat #​12 &lt;!-- x --&gt; &lt;b&gt; \\[l\\](https:​//x.test) www​.x.test \\|x\\| · commit main\\|x · 3/3 clusters ready · kept up to date by Signalman</sub>"
     `);
   });
 });
