@@ -1,12 +1,13 @@
 import { lexer, type Token, type Tokens } from "marked";
+import { isLocalLink } from "../story/slack-message.ts";
 import type { MarkdownNode, MarkdownTag } from "./demo-view.ts";
 
 /** The HTML tags that Signalman's comments use. Any other tag is shown as text. */
 const htmlTags: ReadonlySet<string> = new Set<MarkdownTag>(["details", "summary", "sub"]);
 
 /**
- * Converts a comment (GitHub Flavored Markdown) to a tree of elements without attributes. Links become their text and HTML
- * comments are dropped. The author's raw HTML never reaches the page as HTML.
+ * Converts a comment (GitHub Flavored Markdown) to a tree of elements. Links become their text, unless they lead to this
+ * machine, where the board runs. HTML comments are dropped. The author's raw HTML never reaches the page as HTML.
  */
 export function commentNodes(markdown: string): readonly MarkdownNode[] {
   return nested(lexer(markdown).flatMap(flat));
@@ -44,6 +45,10 @@ function flat(token: Token): readonly Flat[] {
       return [element("pre", [element("code", [(token as Tokens.Code).text])])];
     case "codespan":
       return [element("code", [(token as Tokens.Codespan).text])];
+    case "link": {
+      const [{ href }, children] = [token as Tokens.Link, inside(token.tokens)];
+      return isLocalLink(href) ? [{ tag: "a", href, children }] : children;
+    }
     case "table":
       return [table(token as Tokens.Table)];
     case "html":

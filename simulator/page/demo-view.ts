@@ -88,10 +88,12 @@ export interface CommentView {
 }
 
 /** An element that the page makes of a comment's Markdown: never HTML text. */
-export type MarkdownNode = string | { readonly tag: MarkdownTag; readonly children: readonly MarkdownNode[] };
+export type MarkdownNode =
+  | string
+  | { readonly tag: MarkdownTag; readonly href?: string; readonly children: readonly MarkdownNode[] };
 export type MarkdownTag =
   | ("h3" | "h4" | "p" | "ul" | "ol" | "li" | "blockquote" | "hr" | "br" | "strong" | "em" | "del" | "code" | "pre")
-  | ("table" | "thead" | "tbody" | "tr" | "th" | "td" | "details" | "summary" | "sub");
+  | ("table" | "thead" | "tbody" | "tr" | "th" | "td" | "details" | "summary" | "sub" | "a");
 
 export interface WebhookView {
   readonly id: string;

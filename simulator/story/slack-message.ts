@@ -2,6 +2,13 @@
 export interface SlackText {
   readonly text: string;
   readonly look: "plain" | "bold" | "link";
+  /** Set for a link to the board. */
+  readonly href?: string;
+}
+
+/** True for a page on this machine. In the demo, that is the board. */
+export function isLocalLink(url: string): boolean {
+  return /^http:\/\/(?:127\.0\.0\.1|localhost):\d+\//.test(url);
 }
 
 /** The fields of Slack's `rich_text` blocks that the preset writes. */
@@ -11,6 +18,7 @@ interface SlackBody {
       readonly elements: readonly {
         readonly type: string;
         readonly text: string;
+        readonly url?: string;
         readonly style?: { readonly bold?: boolean };
       }[];
     }[];
@@ -23,7 +31,11 @@ export function slackTexts(body: string): readonly SlackText[] {
     const { blocks = [] } = JSON.parse(body) as SlackBody;
     return blocks
       .flatMap(({ elements = [] }) => elements.flatMap((section) => section.elements))
-      .map(({ type, text, style }) => ({ text, look: type === "link" ? "link" : style?.bold === true ? "bold" : "plain" }));
+      .map(({ type, text, url = "", style }) => ({
+        text,
+        look: type === "link" ? "link" : style?.bold === true ? "bold" : "plain",
+        ...(isLocalLink(url) && { href: url }),
+      }));
   } catch {
     return []; // A user can send anything here with curl.
   }

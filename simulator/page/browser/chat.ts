@@ -1,7 +1,7 @@
 import type { ChatMessageView } from "../demo-view.ts";
 import { element, time } from "./element.ts";
 
-/** The messages that Slack has got, drawn as a channel. A link only looks like one, because the simulated GitHub has no pages. */
+/** The messages that Slack has got, drawn as a channel. Only a link to the board works, because the simulated GitHub has no pages. */
 export function chat(messages: readonly ChatMessageView[]): readonly HTMLElement[] {
   if (messages.length === 0) return [element("p", { class: "empty" }, "No message yet.")];
   return [element("ol", {}, ...messages.map(message))];
@@ -19,6 +19,11 @@ function message({ atMs, texts }: ChatMessageView): HTMLElement {
       element("span", { class: "pill" }, "app"),
       element("time", {}, time(atMs)),
     ),
-    element("p", { class: "text" }, ...texts.map(({ text, look }) => element("span", { class: look }, text))),
+    element("p", { class: "text" }, ...texts.map(run)),
   );
+}
+
+function run({ text, look, href }: ChatMessageView["texts"][number]): HTMLElement {
+  if (href === undefined) return element("span", { class: look }, text);
+  return element("a", { class: look, href, target: "_blank", rel: "noopener" }, text);
 }

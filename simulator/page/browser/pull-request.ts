@@ -64,7 +64,8 @@ function wideMarkdown(node: MarkdownNode): HTMLElement | string {
 function markdown(node: MarkdownNode): HTMLElement | string {
   if (typeof node === "string") return node;
   const key = node.tag === "details" ? { "data-key": "details" } : {};
-  return element(node.tag, key, ...node.children.map(markdown));
+  const link = node.href === undefined ? {} : { href: node.href, target: "_blank", rel: "noopener" };
+  return element(node.tag, { ...key, ...link }, ...node.children.map(markdown));
 }
 
 const headlines: Readonly<Record<string, string>> = {
