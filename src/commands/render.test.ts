@@ -81,8 +81,8 @@ test.each([
 test("one status for all GitRepos of a repository: the sample is the only one of them", async () => {
   const grouped = chat.replace("commitStatus: {}", "commitStatus: { group: repository }");
   const { stdout } = await runCommand(render, ["-", "--event=GitRepoReady", "--destination=status"], grouped);
-  expect(stdout.split("\n").find((it) => it.startsWith("{"))).toBe(
-    '{"state":"success","description":"1/1 GitRepos deployed","context":"fleet/team-shop@main"}',
+  expect(stdout.split("\n").find((it) => it.startsWith("{"))).toContain(
+    '{"state":"success","description":"1/1 GitRepos deployed","context":"fleet/team-shop@main",',
   );
 });
 

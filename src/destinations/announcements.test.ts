@@ -36,7 +36,12 @@ test("a comment with a template of the user's is announced too, and keeps its te
     await show(row, "{{#each rows}}{{label}}{{/each}}");
     under.restart();
   }
-  expect([mentions(), comments()[0]?.body.replaceAll(/<!--.*-->\n/g, "")]).toEqual([1, "❌ Failed"]);
+  expect([
+    mentions(),
+    comments()[0]
+      ?.body.replaceAll(/<!--.*-->/g, "")
+      .trim(),
+  ]).toEqual([1, "❌ Failed"]);
 });
 
 test("an edit that is refused after the announcement does not repeat that, nor does it hide the next failure", async () => {
@@ -71,7 +76,12 @@ test("if the comment was deleted, its successor brings the news", async () => {
   expect([comments().length, mentions()]).toEqual([1, 0]);
 });
 
-const announced = () => comments()[1]?.body.replaceAll(/<!--.*-->\n?/g, "").split("\n").filter(Boolean).slice(0, 2);
+const announced = () =>
+  comments()[1]
+    ?.body.replaceAll(/<!--.*-->\n?/g, "")
+    .split("\n")
+    .filter(Boolean)
+    .slice(0, 2);
 const edits = () => under.github.world.requests.filter((it) => it.method === "PATCH").length;
 
 test.each([

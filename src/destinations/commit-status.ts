@@ -70,7 +70,9 @@ function statusMark(
     async ask({ statuses }, { sha }) {
       const found = await statuses.find(sha, shared.context);
       // The default link is not compared: it can change when the pull request becomes known, which must not cost a write.
-      return found === null ? nothingShown : { id: 0, ...contentOf({ ...found, targetUrl: shared.targetUrl && found.targetUrl }) };
+      return found === null
+        ? nothingShown
+        : { id: 0, ...contentOf({ ...found, targetUrl: shared.targetUrl && found.targetUrl }) };
     },
     async write({ statuses }, { sha, state, description, worth }) {
       const targetUrl = shared.targetUrl || changeUrl(attempt.message, sha);

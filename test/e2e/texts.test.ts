@@ -87,12 +87,15 @@ test("GitHub shows a custom status context, description and link, comment body a
       "deploy/prod": "success Deployed to 1/1 clusters (1 bundle, GitRepoReady) → https://wiki.example.com/shop?on=prod&of=0416e4549ea261bb31e51a7d43348f60ba75c51f",
     }
   `);
-  expect(comments().map((it) => it.replace(/ [\da-f-]{36}\//, " <instance>/"))).toMatchInlineSnapshot(`
+  expect(comments().map((it) => it.replace(/ [\da-f-]{36}\//, " <instance>/").replace(/name=\w+ gitRepos=\w+/, "…")))
+    .toMatchInlineSnapshot(`
     [
       "<!-- signalman:v1 <instance>//fleet-default:shop/pr -->
     Where \\*Ship\\* it @​everyone &lt;!-- --&gt; runs:
     - prod: ✅ Deployed 1/1
-    - dev: ✅ Deployed 1/1",
+    - dev: ✅ Deployed 1/1
+
+    <!-- signalman:repository … -->",
     ]
   `);
   const environments = () =>

@@ -57,32 +57,37 @@ const bodiesOf050 = {
 test.each([
   ["one row", [""]],
   ["a table", ["dev", "prod"]],
-] as const)("a settled comment of 0.5.0 with %s, its announcement and its status are not written again", async (name, targets) => {
-  const under = await destinationUnderTest();
-  onTestFinished(() => under.close());
-  const { number, title, headSha } = await under.github.shop.openPullRequest({ title: "Change" }, { file: "x" });
-  const pullRequests = [{ number, title, headSha, mergeCommit: headSha, url: "https://github.com/acme/shop/pull/1" }];
-  const message = sampleMessage("GitRepoReady", { commit: headSha, pullRequests });
-  const attempt = attemptOf({ type: "pullRequestComment", body: "" } as const, message, { verify: true });
-  const marker = (destination: string) => commentMarker({ instance: testInstance, ...attempt.rule, destination });
-  const told = (open: string) => `<!-- signalman:told announcements=1 failures=26b2ad2d ${open} -->`;
-  const { destination } = attempt.rule;
-  const { comments, statuses } = await under.io({}).host.open({ host: "github.com", owner: "acme", name: "shop" }, neverAborted);
-  for (const lines of [
-    [marker(destination), told("open= since=0"), ...bodiesOf050[name]],
-    [marker(`${destination}/failure`), told("open=8e26270b since=1795440613294"), "@lee ❌ shop failed"],
-  ])
-    await comments.create({ pullRequest: number, body: lines.join("\n"), worth: "outcome" });
-  const status = { state: "success", description: "Deployed", context: "fleet", targetUrl: "" } as const;
-  await statuses.write(headSha, status, { gitRepo: message.gitRepo, worth: "outcome" });
-  const config = { ...sampleCommitStatus, context: "fleet", description: "Deployed" };
-  const rows = () => targets.map((target) => row({ target }));
+] as const)(
+  "a settled comment of 0.5.0 with %s, its announcement and its status are not written again",
+  async (name, targets) => {
+    const under = await destinationUnderTest();
+    onTestFinished(() => under.close());
+    const { number, title, headSha } = await under.github.shop.openPullRequest({ title: "Change" }, { file: "x" });
+    const pullRequests = [{ number, title, headSha, mergeCommit: headSha, url: "https://github.com/acme/shop/pull/1" }];
+    const message = sampleMessage("GitRepoReady", { commit: headSha, pullRequests });
+    const attempt = attemptOf({ type: "pullRequestComment", body: "" } as const, message, { verify: true });
+    const marker = (destination: string) => commentMarker({ instance: testInstance, ...attempt.rule, destination });
+    const told = (open: string) => `<!-- signalman:told announcements=1 failures=26b2ad2d ${open} -->`;
+    const { destination } = attempt.rule;
+    const { comments, statuses } = await under
+      .io({})
+      .host.open({ host: "github.com", owner: "acme", name: "shop" }, neverAborted);
+    for (const lines of [
+      [marker(destination), told("open= since=0"), ...bodiesOf050[name]],
+      [marker(`${destination}/failure`), told("open=8e26270b since=1795440613294"), "@lee ❌ shop failed"],
+    ])
+      await comments.create({ pullRequest: number, body: lines.join("\n"), worth: "outcome" });
+    const status = { state: "success", description: "Deployed", context: "fleet", targetUrl: "" } as const;
+    await statuses.write(headSha, status, { gitRepo: message.gitRepo, worth: "outcome" });
+    const config = { ...sampleCommitStatus, context: "fleet", description: "Deployed" };
+    const rows = () => targets.map((target) => row({ target }));
 
-  const before = under.github.world.requests.length;
-  for (let count = 0; count < 2; count += 1) {
-    expect(await pullRequestComment.apply(attempt, under.io({ rows }), neverAborted)).toEqual({ kind: "delivered" });
-    const outcome = await commitStatus.apply(attemptOf(config, message, { verify: true }), under.io(), neverAborted);
-    expect(outcome).toEqual({ kind: "delivered" });
-  }
-  expect(under.github.world.requests.slice(before).filter((it) => it.method !== "GET")).toEqual([]);
-});
+    const before = under.github.world.requests.length;
+    for (let count = 0; count < 2; count += 1) {
+      expect(await pullRequestComment.apply(attempt, under.io({ rows }), neverAborted)).toEqual({ kind: "delivered" });
+      const outcome = await commitStatus.apply(attemptOf(config, message, { verify: true }), under.io(), neverAborted);
+      expect(outcome).toEqual({ kind: "delivered" });
+    }
+    expect(under.github.world.requests.slice(before).filter((it) => it.method !== "GET")).toEqual([]);
+  },
+);

@@ -53,7 +53,8 @@ async function behaviourOf(spec: RecipeSpec) {
   for (const message of messages) {
     const { requests, failure } = await renderTrial({ rule, message, stream: "stream", unfit: "" }, options);
     expect(failure).toBeNull();
-    sent.push(requests.map((it) => ({ ...it, body: JSON.parse(it.body) as unknown })));
+    // A page's `links` are newer than the copied recipe. test/stories/apps/default-links.test.ts checks them.
+    sent.push(requests.map((it) => ({ ...it, body: { ...(JSON.parse(it.body) as object), links: undefined } })));
   }
   const { destination, order, timing } = rule;
   const { urlSecret, auth, deliveredWhen, followUp } = rule.config as WebhookConfig;

@@ -22,7 +22,9 @@ test("a failed change links to its pull request in its statuses, its page and ev
   const { sha, headSha } = await it.merge('Say "yes"', bundles({ "apps/pay": "acme/pay:2.l" }), failsMs);
   const link = `${it.host.url}/pull/1`;
   for (const commit of [sha, headSha])
-    expect([...it.gitHub.latestStatuses(it.host.fullName, commit).values()]).toMatchObject([{ state: "failure", targetUrl: link }]);
+    expect([...it.gitHub.latestStatuses(it.host.fullName, commit).values()]).toMatchObject([
+      { state: "failure", targetUrl: link },
+    ]);
   for (const name of presetNames) expect(it.linksOf(name), name).toEqual([link]);
 });
 

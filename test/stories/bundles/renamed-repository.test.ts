@@ -26,7 +26,11 @@ async function useNewName(it: Estate, gitRepo: string): Promise<void> {
   await it.stage.pass(failsMs);
 }
 
-const verdicts = (it: Estate) => it.gitHub.comments("acme/platform", 1).flatMap(({ body }) => verdictOf(body) || []).sort();
+const verdicts = (it: Estate) =>
+  it.gitHub
+    .comments("acme/platform", 1)
+    .flatMap(({ body }) => verdictOf(body) || [])
+    .sort();
 
 test("a success under a repository's former name does not overwrite a failure under its new name", async () => {
   await using it = await start();

@@ -8,7 +8,8 @@ import type { Entry } from "../../pull-requests/entry.ts";
 import {
   changesNoBundle,
   copiedAs,
-  hasLeft, isLeaving,
+  hasLeft,
+  isLeaving,
   hasWord,
   isOpen,
   mayHaveChanged,
