@@ -240,7 +240,8 @@ interface Conversation {
 /** Finds our first comment with the marker. The author counts too, because others can copy the marker. */
 async function find(writing: Writing): Promise<Conversation> {
   const { place, marker, announcementMarker, stamp, rows } = writing;
-  const own = await Array.fromAsync(place.comments.own(place.pullRequest.number));
+  const own: OwnComment[] = [];
+  for await (const it of place.comments.own(place.pullRequest.number)) own.push(it);
   const marked = (wanted: string) => {
     const ofAnyName = own.filter((it) => hasCommentMarker(it.body, wanted));
     return filterByStamp(ofAnyName, stamp).map((it) => ({ id: it.id, body: withoutStamp(it.body) }));

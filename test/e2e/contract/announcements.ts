@@ -30,7 +30,9 @@ export function announcementsContract(start: (name: string) => Promise<HostUnder
         const io = { host, http: unexpected, secret: unexpected, now: Date.now, inSlot: slots.inSlot.bind(slots), rows };
         const attempt = attemptOf({ type: "pullRequestComment", body: "" } as const, message, { repository });
         expect(await pullRequestComment.apply(attempt, io, neverAborted)).toEqual({ kind: "delivered" });
-        return (await Array.fromAsync(comments.own(number))).map((it) => it.body);
+        const bodies = [];
+        for await (const { body } of comments.own(number)) bodies.push(body);
+        return bodies;
       };
 
       for (const event of ["GitRepoReady", "GitRepoFailed"] as const) await report(event);
