@@ -54,7 +54,7 @@ test("a failure links to its app in every preset, and a success does not", async
     const path = name === "slack-one-message" ? "/api/chat.postMessage" : `/${name}`;
     expect(it.linksIn(it.posts.findLast((post) => post.path.startsWith(path))), name).toEqual([link]);
   }
-  expect(it.newPosts("/pagerduty")).toMatchObject([{ links: [{ href: link }] }]);
+  expect(it.newPosts("/pagerduty")).toMatchObject([{ links: [{ href: `${it.host.url}/pull/2` }, { href: link }] }]);
   expect(it.leadAt(link)).toEqual(["pay 1 2 failed staging", "pay 1 2 failed prod", immutable]);
 });
 
