@@ -121,6 +121,8 @@ describe("a tenant that may comment", () => {
     const [ofPlatform, ...others] = await commentsWith({ body: "Deployed:{{#each rows}} {{gitRepo}}{{/each}}" });
     expect(ofPlatform).toMatch(/^<!-- signalman:v1 shared\/\/all\/pr -->\n### ❌ shop failed[^]*fleet-default\/shop-prod/);
     expect(ofPlatform).not.toContain(tenantNamespace);
-    expect(others.map((it) => it.replace(/\n\n<!-- signalman:repository .*/, ""))).toEqual(["<!-- signalman:v1 shared//all@team-a/pr -->\nDeployed: team-a/joined team-a/pinned"]);
+    expect(others.map((it) => it.replace(/\n\n<!-- signalman:repository .*/, ""))).toEqual([
+      "<!-- signalman:v1 shared//all@team-a/pr -->\nDeployed: team-a/joined team-a/pinned",
+    ]);
   });
 });
