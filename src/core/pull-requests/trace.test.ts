@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { hashLength } from "../fleet/short-hash.ts";
 import { changedFileOf } from "../git/landing.ts";
 import { type Trace, diffOf, hashesMax, traceAfter, traceOf, withoutHashes } from "./trace.ts";
 
@@ -62,4 +63,25 @@ test("a change without hashes stays whole only until something may concern it", 
       .content,
   ).toBe("whole");
   expect(after(trace, "+more")).toBe("unknown by #2");
+});
+
+test.each([
+  ["@@ -1,1 +1,2 @@\n+# Settings\n cache:", "-1 1 4+1 whole"],
+  ["@@ -5,1 +5,2 @@\n   name: b\n+  size: 1", "-1 1 3+1 whole"],
+  ["@@ -3 +3 @@\n-  size: 2\n+  size: 3", "-1 0 3+1 partial edit"],
+  ["@@ -3 +3 @@\n-  size: 2\n+  size: 1", "0 0 3+1 undone inverse"],
+  ["@@ -3,3 +3,3 @@\n-  size: 2\n+  size: 1\n ingress:\n-  name: b\n+  name: c", "0 0 3+1 undone edit"],
+])("the example in README.md, after %j", (patch, expected) => {
+  const later = {
+    diff: diff(patch),
+    direction: 1,
+    name: "#2",
+    mayConcern: true,
+    own: traceOf(diff(patch)),
+    isNext: true,
+  } as const;
+  const { hashes, spans = "", content, loss } = traceAfter(traceOf(diff("@@ -3 +3 @@\n-  size: 1\n+  size: 2")), later);
+  const counts = hashes.split(" ").map((it) => it.split(","));
+  const leftOf = (made: string) => counts.find((it) => it[1] === made)?.at(-1);
+  expect([leftOf("-1"), leftOf("1"), spans.slice(hashLength), content, loss].filter(Boolean).join(" ")).toBe(expected);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { startStory } from "../apps/agreement-story.ts";
 import { apps } from "../apps/on-call.ts";
 import { deploysMs, startWorld } from "../stages/world.ts";
 import { bundles } from "./estate.ts";
@@ -44,4 +45,12 @@ test("a release that has failed stays red when the next one reverts its fault", 
   it.stage.fleet.setRevision("house", (await it.merge("Revert", apps("cart"), 0)).sha);
   await it.pass(deploysMs);
   expect(await it.stateOn(sha)).toMatch(/^failure/);
+});
+
+test("a removed key that returns further down, before the change ran, is no success", async () => {
+  const file = (text: string) => ({ "apps/cart/settings.yaml": text });
+  await using it = await startStory({ files: { ...apps("cart"), ...file("cache:\n  limit: 20\n  name: a\n  size: 1\n") } });
+  await it.merge("No limit", file("cache:\n  name: a\n  size: 1\n"), 0);
+  await it.merge("Limit again", file("cache:\n  name: a\n  size: 2\n  limit: 20\n"), deploysMs);
+  expect(it.rows(1)).toEqual(["⚠️ Not confirmed"]);
 });
