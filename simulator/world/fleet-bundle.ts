@@ -38,7 +38,7 @@ export interface BundleWrite {
 
 /** Creates or updates a Bundle. The commit label changes on every bundle; the generation changes only if the spec does. */
 export function writeBundle(context: FleetContext, gitRepo: GitRepoState, { path, content, commit, sha }: BundleWrite): void {
-  const identity = { namespace: gitRepo.namespace, name: bundleName(gitRepo, path) };
+  const identity = { namespace: gitRepo.namespace, name: content.name ?? bundleName(gitRepo, path) };
   const known = context.bundles.get(keyOf(identity));
   const { paused, forceSyncGeneration, targets, labels } = gitRepo.spec;
   const { manifest, outcome, spec: ownSpec = {}, options = [], dependsOn = [], rollout = null } = content;

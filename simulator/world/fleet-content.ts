@@ -21,6 +21,8 @@ export interface BundleContent {
   /** Identifies the content: equal strings mean equal content. */
   readonly manifest: string;
   readonly outcome: BundleOutcome;
+  /** `name` of the fleet.yaml, which the Bundle gets. `dependsOn` does not follow it. Default: Fleet makes one from the path. */
+  readonly name?: string | undefined;
   /** `labels` of the fleet.yaml, which the Bundle gets. Default: none. */
   readonly labels?: Labels;
   /** Fields of the Bundle's spec that replace the plain ones, such as `helm` and `resources`. Default: none. */

@@ -32,12 +32,18 @@ export function treeOfFiles(files: ReadonlyMap<string, string>, { showsManifests
       : sha256(JSON.stringify(content));
     tree.set(folder, {
       manifest,
+      ...nameOf(files.get(path) ?? ""),
       ...labelsOf(files.get(path) ?? ""),
       ...(showsManifests && helmSpecOf(new Map(own.map(([name, text]) => [name.slice(folder.length + 1), text])))),
       outcome: outcomeOf(files.get(path) ?? "", own.map(([, content]) => content).join("\n---\n")),
     });
   }
   return tree;
+}
+
+function nameOf(fleetYaml: string): Pick<BundleContent, "name"> {
+  const name = /^name: (\S+)$/m.exec(fleetYaml)?.[1];
+  return name === undefined ? {} : { name };
 }
 
 function labelsOf(fleetYaml: string): Pick<BundleContent, "labels"> {

@@ -37,7 +37,10 @@ export interface Entry extends Trace {
   readonly isJudgedInGroup?: true | undefined;
   /** Set while `bundles`, `places` and `isShared` are provisional. It is removed when Fleet has shown all that its commit does. */
   readonly matching?: Matching | undefined;
-  /** The bundles that the landing changed on the target. Empty means none. Absent means any, as in a GitRepo of one bundle. */
+  /**
+   * The bundles that the landing changed on the target. Empty means none. Absent means any, as in a GitRepo of one bundle, or
+   * "not matched yet" while `matching` is set.
+   */
   readonly bundles?: readonly string[] | undefined;
   /** For each bundle that the landing changed on only some of its clusters: those clusters. Absent if there is no such bundle. */
   readonly places?: PlacesByBundle | undefined;

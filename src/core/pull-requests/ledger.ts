@@ -12,7 +12,7 @@ import { overlap } from "../verdict/bundles/places.ts";
  *
  * 1. move.ts brings the ledger to Fleet's commit. The lines of each landing that came or went show what is left of each entry.
  * 2. impacts.ts says which of the new landings changed the target, by Fleet's deployment ids and by their files.
- * 3. match-bundles.ts says which of the GitRepo's bundles each new landing changed.
+ * 3. match-bundles.ts says which of the GitRepo's bundles each new landing changed. evidence.ts has the exceptions.
  * 4. words.ts sets each entry's state at a success, failures.ts at a failure, and failed-job.ts if Fleet's Job fails.
  *    job-culprits.ts says whom a failed Job blames.
  *

@@ -8,7 +8,8 @@ import { placesOfChange } from "../verdict/bundles/places.ts";
 import { placedAuthorsOf } from "./authors.ts";
 import { configuredAmong, foldersAround, placesAmong } from "./bundle-folders.ts";
 import type { Entry } from "./entry.ts";
-import { type Ledger, type SeenBundle, bundlesOf, hasLeft, withDetails, withEntries } from "./ledger.ts";
+import { findBundlesByFiles } from "./evidence.ts";
+import { type Ledger, type SeenBundle, bundlesOf, hasLeft, isOpen, withDetails, withEntries } from "./ledger.ts";
 import type { Stages } from "./stage-files.ts";
 import { faultyBundlesOf, unwrittenBundlesOf } from "./unwritten-bundles.ts";
 import { asLost, hasLostItsPlaces } from "./own-clusters.ts";
@@ -50,12 +51,16 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, isOfApplic
   const isShown = rollout.clusters.total > 0 || (before.size > 0 && fresh.length === 0);
   const isFinal =
     phase === "ready" || (targetBundles.isSettled && isShown && (phase === "failed" || revised.every((it) => it.isKnown)));
+  const present = { gitRepo: rollout.gitRepo.name, bundles: [...targetBundles.byName.keys()] };
   const matched = withEntries(ledger, (entry) => {
     if (entry.matching === undefined) return isFinal && hasLostItsPlaces(entry, targetBundles, before) ? asLost(entry) : entry;
+    const byFiles = matches.has(entry) && !isOfApplication ? findBundlesByFiles(entry, ledger, present) : undefined;
+    const { places, isShared, bundles: compared } = matches.get(entry) ?? {};
+    const bundles = compared?.filter((it) => byFiles?.includes(it) !== false);
     const unwritten = unwrittenBundlesOf(entry, rollout);
-    if (unwritten !== undefined)
-      return withPartialMatch(entry, { unwritten, written: matches.get(entry)?.bundles ?? [], isFinal });
-    const { bundles, places, isShared } = matches.get(entry) ?? {};
+    if (unwritten !== undefined) return withPartialMatch(entry, { unwritten, written: bundles ?? [], isFinal });
+    if (isFinal && byFiles?.length === 0 && isOpen(entry.state))
+      return asLost({ ...entry, bundles: undefined, matching: undefined });
     const names = bundlesOf({ bundles, places }) ?? [];
     const isListed = names.length > 0 && ledger.bundles !== undefined && entry.number !== 0;
     const changes = isListed ? describe?.({ names, before: names.flatMap((it) => before.get(it) ?? []), places }) : undefined;
@@ -67,8 +72,8 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, isOfApplic
     return withDetails({ ...entry, bundles, places, isShared, matching: isFinal ? undefined : entry.matching }, { changes });
   });
   const bundles = isFinal ? seenBundles(targetBundles, before) : ledger.bundles;
-  if (isSameValue(bundles, ledger.bundles)) return matched;
-  // `isDivided` is set only when the bundles change. Otherwise an upgrade would cause a write of every stream.
+  if (matched === ledger && isSameValue(bundles, ledger.bundles)) return ledger;
+  // `isDivided` is set only together with another change. Otherwise an upgrade would cause a write of every stream.
   return { ...matched, bundles, ...(Math.max(targetBundles.byName.size, before.size) > 1 && { isDivided: true }) };
 }
 

@@ -6,10 +6,8 @@ import { bundles } from "../bundles/estate.ts";
 import { playMishaps } from "../mishaps/play-mishaps.ts";
 import { release, type Shop, startShop } from "../mishaps/world.ts";
 import { chart, tags } from "../stages/world.ts";
-import { undividedAndAlone } from "./fleet.ts";
 import { type Shown, shownByEdits } from "./known-edit-stories.ts";
 import { knownStoryFaultOf, knownStoryFaults } from "./known-faults.ts";
-import { playApps } from "../apps/play-apps.ts";
 
 async function setLabels(it: Shop, stages: Readonly<Record<string, string>>): Promise<void> {
   for (const [cluster, stage] of Object.entries(stages)) it.fleet.setClusterLabels(cluster, stage === "" ? {} : { stage });
@@ -49,14 +47,6 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     finding:
       'cause: house-apps-wiki on c1: the status says "Held up by #4, which failed in the same rollout", but the app is refused',
     acts: ["#4 wrongTag wiki; 0 ms", "#6 refuse wiki; 0 ms"],
-  },
-  "deployed-with-the-next-change": {
-    // No shorter story is known: the next commit must come after Fleet has applied this one, and before a poll confirms it.
-    play: async () =>
-      (await playApps(7_100_094, { fleet: { ...undividedAndAlone, stages: { c1: "staging", c2: "prod" } } })).findings,
-    wrong: /This pull request is deployed to staging and prod/,
-    finding: 'change: house in prod: the comment of #3 says "✅ This pull request is deployed to staging and prod"',
-    acts: ["#3 staging wiki; 12205 ms; hostMs; 25000 ms"],
   },
   "unconfirmed-beside-an-equal-line": {
     async play() {
@@ -144,20 +134,6 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     finding: 'a change that runs is not green: #4 of cart has "failure: Not confirmed: 2f24e19 runs"',
     acts: noCluster,
   },
-  "credited-with-other-apps": {
-    async play() {
-      await using it = await startShop();
-      await setLabels(it, { c1: "", c2: "" });
-      await it.merge("Pay", release("pay", 3), failsMs);
-      it.deleteBundle("pay");
-      await it.pass();
-      await setLabels(it, { c2: "prod" });
-      return await it.toldTo(2);
-    },
-    wrong: /success: cache 1 and cart 1 are deployed/,
-    finding: 'a success for what never ran: #5 of pay has "success: cache and cart are deployed to prod"',
-    acts: [...noCluster, "the Bundle of pay is deleted;", "c3 gets its label;"],
-  },
   "blamed-in-a-stage-that-returned": {
     async play() {
       await using it = await startShop();
@@ -192,7 +168,7 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
 };
 
 test.each(Object.entries(shown))("the story %s is expected to fail", async (_, { play, wrong }) => {
-  const remedy = "It is fixed. Make its story a test, and take it out of known-faults.ts, and README.md or the manual";
+  const remedy = "It is fixed. Make its story a test, and take it out of known-faults.ts, and docs/reference/known-faults.md";
   expect((await play()).join("\n"), remedy).toMatch(wrong);
 });
 

@@ -38,11 +38,6 @@ export const knownStoryFaults = {
     finding: /^cause: [\w-]+-apps-([\w-]+) .* "Held up by #(\d+), which failed in the same rollout", but the app is refused$/,
     appliesTo: (story, [app, number]) => new RegExp(`#${number} wrongTag ${app};(?:(?!\\nrest)[^])* refuse ${app};`).test(story),
   },
-  "deployed-with-the-next-change": {
-    kind: "apps",
-    finding: /^change: [\w-]+ in prod: the comment of (#\d+) says "✅ This pull request is deployed to staging and prod"$/,
-    appliesTo: (story, [number]) => new RegExp(`^${number} staging .*; hostMs;`, "m").test(story),
-  },
   "unconfirmed-beside-an-equal-line": {
     kind: "bundles",
     finding: /^(#\d+) "⚠️ Not confirmed": (?:false red: it runs|status does not say that it runs)/,
@@ -82,11 +77,6 @@ export const knownStoryFaults = {
     kind: "mishaps",
     finding: /^a change that runs is not green: .* "failure: Not confirmed: /,
     appliesTo: hadNoCluster,
-  },
-  "credited-with-other-apps": {
-    kind: "mishaps",
-    finding: /^a success for what never ran: #\d+ of (\w+) has "success: (?!.*\1).* deployed to /,
-    appliesTo: (story, [app]) => hadNoCluster(story) && new RegExp(`of ${app} is deleted[^]*gets its label`).test(story),
   },
   "blamed-in-a-stage-that-returned": {
     kind: "mishaps",

@@ -5,6 +5,7 @@ import { type Rule, marksByApp } from "../../notification/rule.ts";
 import { bounded } from "../../pull-requests/bounded.ts";
 import { type FilePlace, mayConcern, placing } from "../../pull-requests/folders.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
+import { maySharePastSuccess } from "../../pull-requests/evidence.ts";
 import type { Ledger } from "../../pull-requests/ledger.ts";
 import { moved } from "../../pull-requests/move.ts";
 import { type ShownChange, withImpacts, withImpactsByFiles } from "../../pull-requests/impacts.ts";
@@ -18,7 +19,7 @@ import type { Knowledge } from "../../state/knowledge.ts";
 import { unappliedCommits } from "./unapplied.ts";
 import { withCrashLoops } from "./crash-loops.ts";
 import { withApps } from "./entry-apps.ts";
-import { type Following, judgeEntries } from "./judge-entries.ts";
+import { type Following, judgeEntries, stagesOf } from "./judge-entries.ts";
 
 import { withOwnCauses } from "./own-cause.ts";
 import { isJobSlow, withOwnWaits } from "./own-wait.ts";
@@ -156,8 +157,10 @@ function judgedAt(turn: SeenCommit, arrived: Ledger, following: Following): Ledg
   if (isCurrent) return judgeEntries(withExcuses(ledger, following), following);
   const hadTrouble = turn.outcome === "failed" || turn.hadTrouble === true;
   if (turn.outcome !== "ran") return hadTrouble && turn.change === "some" ? afterUnseenFailure(ledger, unapplied) : ledger;
-  const unreported = { ...asAllReady(moment), departureFrom: () => undefined };
-  const ran = ledger.runs === commit ? ledger : afterSuccess(ledger, unreported, numberPrefixOf(rule));
+  const target = { rollout, stages: stagesOf(following) };
+  const hasSettled = (it: Entry) => !followsBundles(rule) || maySharePastSuccess(it, ledger, target);
+  const unreported = { ...asAllReady(moment), departureFrom: () => undefined, hasSettled };
+  const ran = ledger.runs === commit ? ledger : { ...afterSuccess(ledger, unreported, numberPrefixOf(rule)), runs: commit };
   // Until a commit is replaced, `when` may still let its success through.
   return turn.isLeftOut === true && turn.shows !== "ended" ? withoutNews(ran, { commit, isLeftOut: true }) : ran;
 }

@@ -65,7 +65,7 @@ function failedJobOf(ledger: Ledger, { rollout, trouble }: Pick<FailedJob, "roll
   return { rollout, trouble, error, appNameOf: (bundle) => appsOn(rollout, ledger).partOf(bundle).name };
 }
 
-function stagesOf({ rule, rollout: { target, gitRepo } }: Following): Stages {
+export function stagesOf({ rule, rollout: { target, gitRepo } }: Following): Stages {
   const others = rule.targets.targets.map((it) => it.name).filter((it) => it !== target && it !== "");
   return { own: target || (gitRepo.app?.stage ?? ""), others };
 }

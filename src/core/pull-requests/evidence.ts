@@ -1,0 +1,51 @@
+import { bundleNameOf, plainName } from "../fleet/bundle-name.ts";
+import type { Rollout } from "../verdict/rollout.ts";
+import { configuredFolders, filesBelow, foldersAround } from "./bundle-folders.ts";
+import type { Entry } from "./entry.ts";
+import { anyFolder } from "./folders.ts";
+import type { Ledger } from "./ledger.ts";
+import { type Stages, isForAllStages, stageOfFiles } from "./stage-files.ts";
+
+// Only a bundle with evidence of a change can give that change a success. The usual evidence is the difference between the bundle
+// before and after (match-bundles.ts). These are the two situations in which there is no such difference to look at.
+
+/**
+ * After a time without clusters every bundle is new on the target, so only an entry's files link it to a bundle. Returns the
+ * `bundles` that they link it to; undefined if the usual comparison applies.
+ */
+export function findBundlesByFiles(
+  entry: Entry,
+  ledger: Ledger,
+  { gitRepo, bundles }: { readonly gitRepo: string; readonly bundles: readonly string[] },
+): readonly string[] | undefined {
+  const folders = entry.matching?.folders ?? [];
+  const hasOneBundle = bundles.length <= 1 && ledger.isDivided !== true;
+  if (ledger.bundles?.length !== 0 || hasOneBundle || entry.place !== "inside" || folders.includes(anyFolder)) return undefined;
+  const ofFolders = new Set(folders.flatMap(foldersAround).map((it) => bundleNameOf(gitRepo, it)));
+  // A fleet.yaml can give its bundle any name, and editing that file is how an app comes to its first cluster.
+  const mayHaveOwnName = configuredFolders(entry).some((it) => !bundles.includes(bundleNameOf(gitRepo, it)));
+  return bundles.filter((it) => ofFolders.has(it) || (mayHaveOwnName && !it.startsWith(`${plainName(gitRepo)}-`)));
+}
+
+interface Target {
+  readonly rollout: Rollout;
+  readonly stages: Stages;
+}
+
+/**
+ * True if the entry may share the success of a commit that Fleet has since replaced. An entry that was not matched by then needs
+ * other evidence: it alone explains the commit's new deployment ids, or it has a file that the target's clusters read.
+ */
+export function maySharePastSuccess(entry: Entry, ledger: Ledger, { rollout, stages }: Target): boolean {
+  if (entry.matching === undefined || entry.impact !== "own") return true;
+  if (entry.state.jobError !== undefined) return false;
+  // Without earlier bundles to compare with, a later match would show no more.
+  if (ledger.bundles === undefined) return true;
+  const isBeside = (it: Entry) => it.commit !== entry.commit && it.impact === "own" && it.cameWith === entry.cameWith;
+  if (ledger.bundles.length > 0 && !ledger.entries.some(isBeside)) return true;
+  const present = [...(rollout.targetBundles?.byName.values() ?? [])].flatMap((it) => (it.isOnTarget ? it.facts : []));
+  return [...ledger.bundles, ...present].some(({ name }) => {
+    const files = filesBelow(entry, { gitRepo: rollout.gitRepo.name, bundle: name }) ?? [];
+    return files.some(isForAllStages) || stageOfFiles(files, stages) === "own";
+  });
+}

@@ -1,0 +1,95 @@
+import { describe, expect, test } from "vitest";
+import type { Files } from "../../../simulator/world/git-repository.ts";
+import { deploysMs, startStory } from "../apps/agreement-story.ts";
+import { withOutages } from "../apps/faults.ts";
+import { apps, failsMs } from "../apps/on-call.ts";
+import { playApps } from "../apps/play-apps.ts";
+import { release, type Shop, startShop } from "../mishaps/world.ts";
+import { undividedAndAlone } from "../random/fleet.ts";
+
+// Only a bundle with evidence of a change can give that change a success.
+
+describe("a change that is merged while the GitRepo has no cluster", () => {
+  async function setStages(it: Shop, stages: Readonly<Record<string, string>>): Promise<void> {
+    for (const cluster of it.clusters) it.fleet.setClusterLabels(cluster, cluster in stages ? { stage: stages[cluster]! } : {});
+    await it.pass(failsMs);
+  }
+
+  /** Merges #2 without any cluster, lets `meanwhile` happen, and brings prod back. Returns the status of #2. */
+  async function mergeWithoutClusters(it: Shop, change: Files, meanwhile = async () => {}): Promise<string> {
+    await setStages(it, {});
+    await it.merge("Change", change, failsMs);
+    await meanwhile();
+    await setStages(it, { c2: "prod" });
+    return (await it.toldTo(2))[1]!;
+  }
+
+  const deletePay = (it: Shop) => async () => {
+    it.deleteBundle("pay");
+    await it.pass();
+  };
+  const notConfirmed = /^failure: Not confirmed/;
+
+  test("is deployed with its own app", async () => {
+    await using it = await startShop();
+    expect(await mergeWithoutClusters(it, release("pay", 3))).toBe("success: pay 3 is deployed to prod");
+  });
+
+  test.each([[["cache", "cart", "pay"]], [["cart", "pay"]]])("is not credited with the other apps of %j", async (names) => {
+    await using it = await startShop({ files: apps(...names) });
+    expect(await mergeWithoutClusters(it, release("pay", 3), deletePay(it))).toMatch(notConfirmed);
+  });
+
+  test("is not credited with other apps while the Job fails", async () => {
+    await using it = await startShop();
+    await mergeWithoutClusters(it, release("pay", 3), async () => {
+      await deletePay(it)();
+      it.setChartFault("serverDown");
+      it.forceSync();
+      await it.pass();
+    });
+    await it.merge("Cart", release("cart"), failsMs);
+    expect((await it.toldTo(2))[1]).not.toMatch(/^success/);
+  });
+
+  test("names only the app that has its files, if it also has a shared file", async () => {
+    await using it = await startShop();
+    const change = { ...release("pay", 3), "apps/shared/values.yaml": "size: 2\n" };
+    expect(await mergeWithoutClusters(it, change)).toBe("success: pay 3 is deployed to prod");
+  });
+
+  test("is not confirmed if it has only a shared file", async () => {
+    await using it = await startShop();
+    expect(await mergeWithoutClusters(it, { "apps/shared/values.yaml": "size: 2\n" })).toMatch(notConfirmed);
+  });
+
+  test("is not confirmed if its bundle has a name of its own", async () => {
+    await using it = await startShop({ files: { ...apps("cart", "pay"), "apps/cart/fleet.yaml": "name: basket\n" } });
+    expect(await mergeWithoutClusters(it, { "apps/cart/settings.yaml": "size: 2\n" })).toMatch(notConfirmed);
+  });
+
+  test("is deployed if it adds a bundle with a name of its own", async () => {
+    await using it = await startShop();
+    const change = { ...apps("wiki"), "apps/wiki/fleet.yaml": "name: handbook\n" };
+    expect(await mergeWithoutClusters(it, change)).toBe("success: handbook (wiki 1) is deployed to prod");
+  });
+});
+
+describe("a change for staging whose commit was replaced while the git host was down", () => {
+  test("is not deployed to prod with another change of its poll", async () => {
+    const values = (tag: number) => ({ "apps/cart/staging.yaml": `tag: ${tag}\n` });
+    await using it = await startStory({ files: { ...apps("cart", "pay", "wiki"), ...values(1) }, hasStages: true });
+    await it.merge("Start", release("wiki"), deploysMs);
+    withOutages(it).hostMs = it.now() + 2 * deploysMs;
+    await it.merge("Try", values(2), 0);
+    await it.merge("Pay", release("pay"), deploysMs);
+    await it.merge("Wiki", release("wiki", 3), failsMs);
+    expect([it.rows(2), it.rows(3)]).toEqual([["staging ✅ Deployed"], ["staging ✅ Deployed", "prod ✅ Deployed"]]);
+  });
+
+  // The next commit must come after Fleet has applied this one, and before a poll confirms it.
+  test("is not deployed to prod with the next change", async () => {
+    const fleet = { ...undividedAndAlone, stages: { c1: "staging", c2: "prod" } };
+    expect((await playApps(7_100_094, { fleet })).findings).toEqual([]);
+  }, 60_000);
+});
