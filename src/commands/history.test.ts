@@ -60,10 +60,10 @@ test("tells a pull request that was overwritten from one that is in doubt", asyn
   ] as const;
   const { shown } = await historyTerminal([sampleHistory({ rollouts: [rollout(3, { takenAway })] })]);
   expect(await shown(history, "shop")).toContain(
-    "  took away #1 (overwrite)\n  not confirmed: a later change may have removed #2\n",
+    "  took away #1 (overwrite)\n  #2 is not confirmed: Signalman cannot show that this change runs\n",
   );
   expect(await shown(status, "--pull-request=1")).toMatch(/overwritten .* it failed, and 512572f runs with other lines/);
-  expect(await shown(status, "--pull-request=2")).toMatch(/not confirmed .* 512572f may lack it/);
+  expect(await shown(status, "--pull-request=2")).toMatch(/not confirmed .* Signalman cannot show/);
 });
 
 test("without a name it lists every GitRepo, and with an object's name one target", async () => {

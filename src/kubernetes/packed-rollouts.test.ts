@@ -35,9 +35,10 @@ const whole: Required<PastRollout> = {
   takenAway: (["rollback", "revert", "rewrite", "overwrite", "doubt"] as const).map((by, index) => ({
     ...samplePullRequest(10 + index),
     by,
+    ...(by === "doubt" && { reason: "clustersGone" as const }),
   })),
   pushes: [push],
-  pushesTakenAway: [{ ...push, by: "revert" }],
+  pushesTakenAway: [{ ...push, by: "doubt", reason: "notTraced" }],
   lastChange: push,
   isCommitIdle: true,
   isHeldUp: true,

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { storedGateTime } from "../core/delivery/storage/stored-message.ts";
+import { storedGateTime, storedReason as reason } from "../core/delivery/storage/stored-message.ts";
 import type { Shape } from "../core/delivery/storage/shape.ts";
 import { storedAppName } from "../core/delivery/storage/stored-named-apps.ts";
 import type { BundleNames } from "../core/message/history/bundles-report.ts";
@@ -125,7 +125,11 @@ const pullRequest = z.object({ number: z.number(), title: text, url: text, merge
 
 /** Earlier versions lose all rollouts over a `by` that they do not know, so a newer cause is in a field of its own. */
 const takenAway = pullRequest
-  .extend({ by: z.enum(["rollback", "revert", "rewrite"]), cause: z.enum(["overwrite", "doubt"]).optional().catch(undefined) })
+  .extend({
+    by: z.enum(["rollback", "revert", "rewrite"]),
+    cause: z.enum(["overwrite", "doubt"]).optional().catch(undefined),
+    reason,
+  })
   .transform(({ cause, by, ...it }): TakenAway => ({ ...it, by: cause ?? by }));
 
 export function storedTakenAway(it: TakenAway): z.input<typeof takenAway> {
@@ -156,6 +160,7 @@ export const rareFieldsSchema = z.object({
         author: text,
         url: text,
         by: z.enum(["rollback", "revert", "rewrite", "overwrite", "doubt"]).catch("doubt"),
+        reason,
       }),
     )
     .optional(),

@@ -9,6 +9,7 @@ import { type Row, line, table } from "../terminal/table.ts";
 import { type Answer, type View, authorText, placeJson, timeJson, timeText, versionCell } from "../terminal/view.ts";
 import { type Listed, placeCellsAmong } from "./with-bundles.ts";
 import { type ShownOutcome, pastRolloutsOf, shownOutcome } from "../../core/history/questions/past-rollouts.ts";
+import { explainUnconfirmed } from "../../core/pull-requests/unconfirmed.ts";
 
 /** This keeps one long cell from widening every row. `-o wide` shows all. */
 const landingsMax = 3;
@@ -108,18 +109,18 @@ function notesOf(
 ): readonly string[] {
   const until = failure?.untilMs === undefined ? "" : ` until ${timeText(failure.untilMs, view)}`;
   const gone = [
-    ...takenAway.map((it) => ({ name: numberText(it), by: it.by })),
-    ...pushesTakenAway.map((it) => ({ name: shortSha(it.commit), by: it.by })),
+    ...takenAway.map((it) => ({ name: numberText(it), by: it.by, reason: it.reason })),
+    ...pushesTakenAway.map((it) => ({ name: shortSha(it.commit), by: it.by, reason: it.reason })),
   ];
   const taken = gone.flatMap(({ name, by }) => (by === "doubt" ? [] : `${name} (${by})`)).join(", ");
-  const doubted = gone.flatMap(({ name, by }) => (by === "doubt" ? name : [])).join(", ");
+  const unconfirmed = gone.filter((it) => it.by === "doubt");
   return [
     removedMs === undefined ? "" : `removed at ${timeText(removedMs, view)}`,
     failure === undefined ? "" : `${isHeldUp ? "waited" : "failed"}${until}: ${failure.cause}`,
     wasFound === true ? "ran already when the history began" : "",
     rolledBackFrom === undefined ? "" : `a rollback from ${shortSha(rolledBackFrom)}`,
     taken === "" ? "" : `${deployedMs === undefined ? "was to take" : "took"} away ${taken}`,
-    doubted === "" ? "" : `not confirmed: a later change may have removed ${doubted}`,
+    ...unconfirmed.map(({ name, reason }) => `${name} is not confirmed: ${explainUnconfirmed(reason)}`),
   ];
 }
 

@@ -12,6 +12,7 @@ import { type Answer, type View, agoText, placeJson, timeJson, timeText } from "
 import { changeName, stageCellsAmong } from "./apps-answer.ts";
 import { type Apps, changeJson, presentJson } from "./apps-json.ts";
 import { silentText } from "../../core/history/questions/silent-clusters.ts";
+import { explainUnconfirmed } from "../../core/pull-requests/unconfirmed.ts";
 
 type Place = Whereabouts & { readonly app: App };
 
@@ -138,7 +139,7 @@ function detailOf(place: Whereabouts, view: View): string {
     reverted: [named("with")],
     rewritten: [`${commit} is of a history without it`],
     overwritten: [`it failed, and ${commit} runs with other lines in its place`],
-    unconfirmed: [`${commit} may lack it: a later change may have removed it, or switched it off`],
+    unconfirmed: [explainUnconfirmed(place.reason)],
     removed: [named("the app was taken off this stage by") || "the GitRepo was deleted, or the target has no cluster"],
     notYet: [runs, now],
     unknown: [doubtOf(place, view)],
@@ -172,6 +173,7 @@ function placeJsonOf(place: Place, view: View): object {
     sinceTime: timeJson(sinceMs),
     commit: rollout?.commit ?? null,
     detail,
+    ...(place.reason && { reason: place.reason }),
     ...presentJson(stage),
   };
 }

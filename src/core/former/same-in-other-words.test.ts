@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { failedRow, stageRow } from "../../../test/support/samples/comment-states.ts";
 import type { CommentRow } from "../message/comment/comment-row.ts";
 import { commentBody } from "../message/comment/comment.ts";
+import { lostLinesStatus } from "../message/status/status-description.ts";
 import { isSameComment, isSameStatus } from "./same-in-other-words.ts";
 
 // The first text of each pair is what 0.3.0 wrote. Do not change one to make a test pass.
@@ -78,4 +79,13 @@ test.each<[string, string[], CommentRow, boolean]>([
 ])("the comment on %s", (_, lines, now, isSame) => {
   const body = commentBody({ marker: "<!-- marker -->", rows: [{ ...now, changes: undefined }] });
   expect(isSameComment(["<!-- marker -->", ...lines].join("\n"), body)).toBe(isSame);
+});
+
+test("what 0.5.0 wrote about an unconfirmed change is not written again", () => {
+  const { description } = lostLinesStatus("unconfirmed", { by: "#2", reason: undefined });
+  for (const subject of ["4f2a91c runs, and", "what runs"])
+    expect(isSameStatus(`error Not confirmed: ${subject} may no longer have this change`, `error ${description}`)).toBe(true);
+  const body = commentBody({ marker: "", rows: [stageRow("prod", { state: "unconfirmed" })] });
+  const shown = body.replace("this change runs.", "this change runs. A later change may have removed it, or switched it off.");
+  expect([shown === body, isSameComment(shown, body)]).toEqual([false, true]);
 });

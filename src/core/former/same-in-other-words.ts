@@ -1,3 +1,5 @@
+import { explainUnconfirmed } from "../pull-requests/unconfirmed.ts";
+
 // Release 0.3.0 had other words for some facts. A status or a comment that it wrote is not written again only for that reason.
 
 /** What 0.3.0 wrote, and later releases word differently. These patterns never change. */
@@ -22,7 +24,7 @@ const rewordedWords = new Set(
 
 /** True if `text` is `shown`, or only says in other words what 0.3.0 has written there. Both are texts of `shownText`. */
 export function isSameStatus(shown: string, text: string): boolean {
-  if (shown === text) return true;
+  if (shown === text || withoutGuessedReason(shown) === text) return true;
   const isSuccess = shown.startsWith("success ") && text.startsWith("success ");
   const hasShortVersion = isSuccess && text.includes("…") && !shown.includes("…");
   if (!isReworded(shown, text) && !hasShortVersion) return false;
@@ -37,9 +39,9 @@ export function isSameStatus(shown: string, text: string): boolean {
   );
 }
 
-/** True if the comment `wanted` only says in other words what a release up to 0.5.0 has written as `shown`. */
-export function isSameComment(shown: string, wanted: string): boolean {
-  const body = withUnnamedCounts(wanted);
+/** True if the comment `wanted` only says in other words what a release up to 0.5.0 has written as `found`. */
+export function isSameComment(found: string, wanted: string): boolean {
+  const [shown, body] = [withoutGuessedReason(found), withUnnamedCounts(wanted)];
   if (shown.replaceAll("\r\n", "\n").trimEnd() === body.trimEnd()) return true;
   if (!isReworded(shown, body) && !hasOnlyOtherPlaces(shown, body)) return false;
   const [before, after] = [factsIn(withoutOthersVersions(shown.replace(formerNote, ""), body)), factsIn(body)];
@@ -61,6 +63,13 @@ function hasOnlyOtherPlaces(shown: string, body: string): boolean {
 
 function isReworded(shown: string, text: string): boolean {
   return formerPhrases.some((it) => it.test(shown) && !it.test(text));
+}
+
+/** Up to 0.5.0, "Not confirmed" had one explanation for all causes. An entry from then has no reason, and gets the neutral text. */
+function withoutGuessedReason(shown: string): string {
+  return shown
+    .replace(" A later change may have removed it, or switched it off.", "")
+    .replace(/(?:what runs|\S+ runs, and) may no longer have this change/, explainUnconfirmed(undefined));
 }
 
 /** 0.3.0 also named a version of another image, which the change had not moved: `archive (tablebase 15.2)`. */

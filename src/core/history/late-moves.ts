@@ -55,7 +55,7 @@ function withLandings(rollout: PastRollout, { message, rolloutOf, older }: Late)
   const brought = landings.filter((it) => isBrought(it) && !runs(it, older));
   const takenAway = landings.flatMap((it) => {
     const by = rolloutOf.get(it) === rollout ? takenBy(it, message) : undefined;
-    return by === undefined ? [] : [{ ...past(it), by }];
+    return by === undefined ? [] : [{ ...past(it), by, reason: it.state?.reason }];
   });
   const last = brought.findLast((it) => it.mergeCommit === rollout.commit) ?? brought.at(-1);
   // A stream remembers only its last commits. The landings of older commits all get their state with a later commit.

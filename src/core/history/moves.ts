@@ -19,7 +19,9 @@ export function movesIn({ pullRequests, takenAway, pushes = [], pushesTakenAway 
 
 export function listsOf({ brought, takenAway }: Moves): Lists {
   const asPush = ({ mergeCommit, title, author = "", url }: PastPullRequest) => ({ commit: mergeCommit, title, author, url });
-  const pushesTakenAway = takenAway.filter((it) => it.number === 0).map((it) => ({ ...asPush(it), by: it.by }));
+  const pushesTakenAway = takenAway
+    .filter((it) => it.number === 0)
+    .map((it) => ({ ...asPush(it), by: it.by, reason: it.reason }));
   return {
     pullRequests: brought.filter((it) => it.number !== 0),
     takenAway: takenAway.filter((it) => it.number !== 0),
@@ -41,7 +43,7 @@ export function movesOf(message: Message, older: readonly PastRollout[]): Moves 
   const concerned = landingsIn(message).filter((it) => isCommitIdle !== true || it.mergeCommit !== message.rollout.key.commit);
   const takenAway = concerned.flatMap((it) => {
     const by = takenBy(it, message);
-    return by !== undefined && (it.impact !== "none" || runs(it, older)) ? [{ ...past(it), by }] : [];
+    return by !== undefined && (it.impact !== "none" || runs(it, older)) ? [{ ...past(it), by, reason: it.state?.reason }] : [];
   });
   // A rollout without a success brings only open pull requests. The others ran before it, and were only not reported yet.
   const isBrought = (it: NamedPullRequest) =>

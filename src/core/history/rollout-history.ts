@@ -6,6 +6,7 @@ import type { GateTime } from "../message/history/for-history.ts";
 import type { PlacedCluster } from "../message/history/placement.ts";
 import type { Changes } from "../verdict/bundles/bundle-changes.ts";
 import type { CauseFields } from "../message/sentences/cause-first.ts";
+import type { UnconfirmedReason } from "../pull-requests/unconfirmed.ts";
 
 export type { GateTime, PlacedCluster, StageLabels, Version };
 
@@ -210,7 +211,7 @@ export interface PastRollout extends Recognised {
   /** Like `pullRequests`, for commits without a pull request, oldest first. Absent if an earlier version wrote the rollout. */
   readonly pushes?: readonly PastPush[] | undefined;
   /** The pushes that no longer run once this rollout is deployed. Absent if there are none. */
-  readonly pushesTakenAway?: readonly (PastPush & Pick<TakenAway, "by">)[] | undefined;
+  readonly pushesTakenAway?: readonly (PastPush & Pick<TakenAway, "by" | "reason">)[] | undefined;
   /**
    * Set if the four lists above may be incomplete: the git host could not be asked, or there were too many landings. The rollout
    * may then have taken away older pull requests without listing them.
@@ -255,7 +256,9 @@ export interface PastPush {
 export interface TakenAway extends PastPullRequest {
   /**
    * rewrite: a force-push, or a switch to another branch or tag · overwrite: it failed, and a later change replaced its lines ·
-   * doubt: a later change may have removed it, or switched it off.
+   * doubt: it is not confirmed.
    */
   readonly by: "rollback" | "revert" | "rewrite" | "overwrite" | "doubt";
+  /** Only with "doubt". Absent in a history from an earlier release. */
+  readonly reason?: UnconfirmedReason | undefined;
 }

@@ -29,7 +29,8 @@ export function resultOfState(
   if (isGreen(state)) return { result: phase === "ready" ? "deployed" : "ran" };
   if (word === "failed" || word === "heldUp") return phase === "failed" ? { result: "failed" } : undefined;
   if (word === "rolledBack") return phase === "ready" && departure?.how === "rollback" ? { result: word } : undefined;
-  if (word === "reverted" || word === "unconfirmed") return { result: word, by: namesText(state.by) };
+  if (word === "reverted") return { result: word, by: namesText(state.by) };
+  if (word === "unconfirmed") return { result: word, reason: state.reason };
   return word === "changed" ? { result: "replaced", by: namesText(state.by) } : undefined;
 }
 

@@ -1,4 +1,5 @@
 import type { PodFault, Remedy } from "../verdict/rollout.ts";
+import type { UnconfirmedReason } from "./unconfirmed.ts";
 
 /**
  * The states of a ledger's entry. Each says what became of one change on one target.
@@ -8,7 +9,7 @@ import type { PodFault, Remedy } from "../verdict/rollout.ts";
  * - heldUp: the rollout fails for an older cause, or Fleet's Job fails through no fault of this change.
  * - deployed: the target ran healthy with all lines of the change. That is a past fact, which later edits do not revise.
  * - changed: the target ran healthy with only some of the lines, or with newer values. All may have run before a rollback.
- * - unconfirmed: a later change may have removed this change, or switched it off.
+ * - unconfirmed: there is no evidence that the change runs. `reason` says why.
  * - reverted: a later landing is the inverse of the change, or the change failed and none of its lines is left.
  * - rolledBack: Fleet has moved to a commit that lacks the change.
  */
@@ -54,6 +55,8 @@ export interface EntryState extends Moment {
   readonly failure?: OwnFailure | undefined;
   /** Only in a comment, with "deployed": set while a bundle of the entry is in a crash loop that is no failure yet. */
   readonly crash?: { readonly bundle: string; readonly fault: PodFault; readonly text: string } | undefined;
+  /** Only with "unconfirmed". Absent in data from an earlier release. */
+  readonly reason?: UnconfirmedReason | undefined;
   /** Only with "reverted": set until the revert is deployed. */
   readonly isUnderWay?: true | undefined;
   /** Only with "rolledBack". */

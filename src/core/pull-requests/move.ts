@@ -10,8 +10,8 @@ import {
   diffOf,
   diffWithout,
   hasFile,
-  inDoubt,
   linesOf,
+  markUnknown,
   traceAfter,
   traceOf,
   withoutHashes,
@@ -93,7 +93,7 @@ class Moving {
   }
 
   doubtAll(): void {
-    for (const entry of this.entries.values()) this.#put({ ...entry, ...inDoubt(entry) });
+    for (const entry of this.entries.values()) this.#put({ ...entry, ...markUnknown(entry, "diffUnavailable") });
   }
 
   /** Makes the landing of `commit` whole. Its own commit has all its lines, even if the diffs on the way back left a doubt. */
@@ -137,7 +137,7 @@ class Moving {
     const isLeftBehind = lines.every(({ key }) => !diff.lines.has(key)) && this.#opposesWhole(entry, before);
     if (!isMissing && !isLeftBehind && isExplained) return;
     if (isLeftBehind || lines.some(({ key }) => diff.lines.has(key)))
-      this.#put({ ...entry, ...inDoubt({ ...entry, content: "unknown" }) });
+      this.#put({ ...entry, ...markUnknown({ ...entry, content: "whole" }, "copyDiffers") });
     else if (former === undefined) this.entries.delete(id);
     else this.#put(former);
   }

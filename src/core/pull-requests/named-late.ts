@@ -3,7 +3,7 @@ import type { Placing } from "./folders.ts";
 import type { Entry } from "./entry.ts";
 import { type Ledger, mayHaveChanged } from "./ledger.ts";
 import { placedTraceOf } from "./move.ts";
-import { inDoubt } from "./trace.ts";
+import { markUnknown } from "./trace.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 
 /**
@@ -25,9 +25,10 @@ export function namedLate(ledger: Ledger, landing: Landing, placeOf: Placing): L
     ...(pushes.length > 1 && {
       changedBy: undefined,
       loss: undefined,
+      unknownReason: undefined,
       ...combinedMatch(pushes, main),
       ...whole,
-      ...(!isNewest && !isUntouched && inDoubt(whole)),
+      ...(!isNewest && !isUntouched && markUnknown(whole, "notTraced")),
     }),
     number: pullRequest.number,
     commit,

@@ -2,7 +2,8 @@ import { isAmong } from "../verdict/bundles/places.ts";
 import type { BundleFacts, BundleOnCluster, TargetBundle, TargetBundles } from "../verdict/rollout.ts";
 import type { Entry } from "./entry.ts";
 import { bundlesOf, isOpen } from "./ledger.ts";
-import { inDoubt } from "./trace.ts";
+import { markUnknown } from "./trace.ts";
+import type { UnconfirmedReason } from "./unconfirmed.ts";
 
 // A change of only some clusters is judged on those. An app that is ill in production does not fail a change of dev's values.
 
@@ -56,6 +57,6 @@ export function hasLostItsPlaces(entry: Entry, { byName }: TargetBundles, seen: 
 }
 
 /** A change without its clusters cannot be confirmed. A failure that has gone with them is no recovery. */
-export function asLost(entry: Entry): Entry {
-  return { ...entry, ...inDoubt(entry), troubled: undefined, state: { ...entry.state, wasDeployed: undefined } };
+export function asLost(entry: Entry, reason: UnconfirmedReason = "clustersGone"): Entry {
+  return { ...entry, ...markUnknown(entry, reason), troubled: undefined, state: { ...entry.state, wasDeployed: undefined } };
 }

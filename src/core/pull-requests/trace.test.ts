@@ -2,6 +2,8 @@ import { expect, test } from "vitest";
 import { hashLength } from "../fleet/short-hash.ts";
 import { changedFileOf } from "../git/landing.ts";
 import { type Trace, diffOf, hashesMax, traceAfter, traceOf, withoutHashes } from "./trace.ts";
+import { type UnconfirmedReason, explainUnconfirmed, unconfirmedReasons } from "./unconfirmed.ts";
+import { limits } from "../limits.ts";
 
 /** A patch for `a.yaml`, or the files of a landing. null: the host did not list them. */
 type Change = string | readonly { path: string; oldPath?: string; patch: string | null }[] | null;
@@ -11,8 +13,8 @@ function diff(change: Change) {
   return files && diffOf(files.map((it) => changedFileOf({ oldPath: it.path, ...it })));
 }
 
-function after(trace: Trace, ...later: readonly Change[]): string {
-  const left = later.reduce<Trace>(
+function traceThrough(trace: Trace, later: readonly Change[]): Trace {
+  return later.reduce<Trace>(
     (it, change, index) =>
       traceAfter(it, {
         diff: diff(change),
@@ -24,6 +26,10 @@ function after(trace: Trace, ...later: readonly Change[]): string {
       }),
     trace,
   );
+}
+
+function after(trace: Trace, ...later: readonly Change[]): string {
+  const left = traceThrough(trace, later);
   return `${left.content}${left.changedBy === undefined ? "" : ` by ${left.changedBy}`}`;
 }
 
@@ -84,4 +90,17 @@ test.each([
   const counts = hashes.split(" ").map((it) => it.split(","));
   const leftOf = (made: string) => counts.find((it) => it[1] === made)?.at(-1);
   expect([leftOf("-1"), leftOf("1"), spans.slice(hashLength), content, loss].filter(Boolean).join(" ")).toBe(expected);
+});
+
+test.each<[string, Change, readonly Change[], UnconfirmedReason | undefined]>([
+  ["a later commit cannot be read", bump, [null, bump], "diffUnavailable"],
+  ["a binary file is changed again", binary, [binary, null], "linesChanged"],
+  ["it cannot be read itself", null, [bump], "notTraced"],
+  ["it is whole again", `${bump}\n+size: 2`, [`${back}\n-size: 2`, bump, "+size: 2"], undefined],
+])("a trace keeps the first reason for which it is unknown, if %s", (_name, change, later, expected) => {
+  expect(traceThrough(traceOf(diff(change)), later).unknownReason).toBe(expected);
+});
+
+test.each([...unconfirmedReasons, undefined])("the explanation of %s fits into a commit status", (reason) => {
+  expect(`Not confirmed: ${explainUnconfirmed(reason)}`.length).toBeLessThanOrEqual(limits.statusDescriptionMax);
 });

@@ -1,6 +1,7 @@
 import { hashLength, shortHash } from "../fleet/short-hash.ts";
 import { type Block, type ChangedFile, addCount } from "../git/landing.ts";
 import { type Blocks, type Meeting, meetingOf, spansOf } from "./spans.ts";
+import type { UnconfirmedReason } from "./unconfirmed.ts";
 
 // A trace says whether a change is still there. It is found from diffs and not from commit messages, because most changes are
 // undone by hand.
@@ -11,6 +12,8 @@ export interface Trace {
   readonly hashes: string;
   /** undone: every added line is gone, and every removed line is back. The change stays undone until a line returns. */
   readonly content: "whole" | "partial" | "undone" | "unknown";
+  /** Why `content` is "unknown". Absent otherwise, and in data from an earlier release. */
+  readonly unknownReason?: UnconfirmedReason | undefined;
   /** The last landing that took something from the change, or the landing that undid it: "#14", or a short SHA. */
   readonly changedBy?: string | undefined;
   /** How `changedBy` took lines from the change. Absent if no line was seen to go. */
@@ -127,7 +130,7 @@ export interface LaterChange {
 /** What is left of a change after a later landing. Returns `trace` itself if that landing leaves the change alone. */
 export function traceAfter(trace: Trace, later: LaterChange): Trace {
   const { diff, direction, name, mayConcern } = later;
-  if (diff === null) return inDoubt(trace);
+  if (diff === null) return markUnknown(trace, "diffUnavailable");
   if (!mayHit(trace, diff, mayConcern)) return trace;
   const before = hashesIn(trace);
   const meeting = meetingOf(trace.spans, diff.blocks, later.isNext);
@@ -147,13 +150,15 @@ export function traceAfter(trace: Trace, later: LaterChange): Trace {
   if (!isUnreadable && !isInverse && before.every((it) => countFor(it) === 0))
     return spans === trace.spans ? trace : { ...trace, spans };
   const hashes = before.map((it) => ({ ...it, left: it.left + countFor(it) }));
-  return traceWith(isUnreadable ? withDoubt(hashes) : hashes, {
+  const after = traceWith(isUnreadable ? withDoubt(hashes) : hashes, {
     ...trace,
     spans,
     ...(taken.length > 0 && { changedBy: name }),
     ...(takesLine(hit) && { changedBy: name, loss: lossOf(hit, hashes) }),
     ...(isInverse && { loss: "inverse" }),
   });
+  const isTraced = isUnreadable || before.every((it) => it.key !== everyFile);
+  return withReason(after, trace, isTraced ? "linesChanged" : "notTraced");
 }
 
 /** A quick test that does not parse the hashes. Most landings are for other files, and must cost little. */
@@ -212,20 +217,22 @@ export function isOverwritten(trace: Trace): boolean {
 }
 
 /** The trace of a change that unknown diffs may have touched. Its content is "unknown", unless it was undone already. */
-export function inDoubt(trace: Trace): Trace {
-  return {
-    ...trace,
-    spans: undefined,
-    hashes: textOf([doubt]),
-    content: trace.content === "undone" ? "undone" : "unknown",
-  };
+export function markUnknown(trace: Trace, reason: UnconfirmedReason | undefined): Trace {
+  const content = trace.content === "undone" ? "undone" : "unknown";
+  return withReason({ ...trace, spans: undefined, hashes: textOf([doubt]), content }, trace, reason);
+}
+
+/** A trace keeps the reason for which it first became unknown. */
+function withReason(after: Trace, before: Trace, reason: UnconfirmedReason | undefined): Trace {
+  const first = before.content === "unknown" ? before.unknownReason : reason;
+  return { ...after, unknownReason: after.content === "unknown" ? first : undefined };
 }
 
 /** Drops the hashes to save space. `content` stays as it is until the next landing that may concern the GitRepo. */
 export function withoutHashes(trace: Trace): Trace {
   return trace.content === "unknown"
-    ? inDoubt(trace)
-    : { ...trace, spans: undefined, hashes: textOf([{ key: everyFile, made: 1, left: 1 }]) };
+    ? markUnknown(trace, undefined)
+    : { ...trace, unknownReason: undefined, spans: undefined, hashes: textOf([{ key: everyFile, made: 1, left: 1 }]) };
 }
 
 /** The keys of the lines that the change added or removed, with the count of each. */

@@ -18,7 +18,7 @@ import {
   withEntries,
 } from "./ledger.ts";
 import { mayConcern } from "./folders.ts";
-import { inDoubt, isOverwritten } from "./trace.ts";
+import { isOverwritten, markUnknown } from "./trace.ts";
 import { maySwitchOff } from "./trouble.ts";
 import { asLost, hasLostItsClusters } from "./own-clusters.ts";
 
@@ -73,7 +73,7 @@ export function afterSuccess(before: Ledger, success: Success, numberPrefix: str
     if (targetBundles === undefined || !isDue(it)) return it;
     if (hasLostItsClusters(it, targetBundles)) return asLost(it);
     const isInDoubt = it.place === "inside" && maySwitchOff(it, before, targetBundles);
-    return isInDoubt ? { ...it, ...inDoubt(it), troubled: undefined } : it;
+    return isInDoubt ? { ...it, ...markUnknown(it, "switchedOff"), troubled: undefined } : it;
   });
   const version = ledger.version + 1;
   const arriving = ledger.entries.filter((it) => isOpen(it.state) && it.impact === "own" && !hasLeft(it));
@@ -197,7 +197,8 @@ function withLostLines(entry: Entry): Said {
   const { content, changedBy } = entry;
   const { hasFailed } = entry.state;
   const by = changedBy === undefined ? undefined : [changedBy];
-  if (content === "unknown" || (content === "undone" && hasFailed !== true)) return { word: "unconfirmed", hasFailed, by };
+  if (content === "unknown") return { word: "unconfirmed", reason: entry.unknownReason, hasFailed, by };
+  if (content === "undone" && hasFailed !== true) return { word: "unconfirmed", reason: "linesChanged", by };
   return { word: "changed", hasFailed, by, ...(isOverwritten(entry) && { isSuperseded: true }) };
 }
 

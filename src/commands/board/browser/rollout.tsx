@@ -11,6 +11,7 @@ import { Mark } from "./marks.tsx";
 import { counted, Outside, Section, Sha, Time, Versions } from "./texts.tsx";
 import { Lead } from "./lead.tsx";
 import { isSaidInLead } from "../said-in-lead.ts";
+import { explainUnconfirmed } from "../../../core/pull-requests/unconfirmed.ts";
 
 export function Rollout({ view }: { view: RolloutView }) {
   const { stage, rollout, lead, appNames } = view;
@@ -154,7 +155,7 @@ const takenTexts = {
   revert: "taken away by a revert",
   rewrite: "taken away by rewritten history",
   overwrite: "failed, and was overwritten by a later change",
-  doubt: "not confirmed: a later change may have removed it",
+  doubt: "not confirmed: ",
 } as const;
 
 function PullRequests({ rollout }: { rollout: PastRollout }) {
@@ -171,7 +172,9 @@ function PullRequests({ rollout }: { rollout: PastRollout }) {
     <Section id="pull-requests" title="Pull requests and pushes">
       <ul class="list">
         {brought.map((it) => item(it))}
-        {takenAway.map((it) => item(it, <strong>{takenTexts[it.by]}</strong>))}
+        {takenAway.map((it) =>
+          item(it, <strong>{takenTexts[it.by] + (it.by === "doubt" ? explainUnconfirmed(it.reason) : "")}</strong>),
+        )}
         {mayLackPullRequests === true ? (
           <li class="soft">Some may be missing: the git host could not be asked, or there were too many.</li>
         ) : (

@@ -6,7 +6,7 @@ import { places } from "../../pull-requests/folders.ts";
 import type { Entry, EntryDetails, Matching } from "../../pull-requests/entry.ts";
 import { words } from "../../pull-requests/entry-state.ts";
 import { type Ledger, emptyLedger, isGreen } from "../../pull-requests/ledger.ts";
-import { inDoubt, losses } from "../../pull-requests/trace.ts";
+import { losses, markUnknown } from "../../pull-requests/trace.ts";
 import type { ValueTags } from "../../pull-requests/value-tags.ts";
 import { type BundleFacts, podFaults } from "../../verdict/rollout.ts";
 import { meansDeployed } from "../stream/event-meaning.ts";
@@ -14,7 +14,7 @@ import { withDifference } from "../stream/last-run.ts";
 import { positionOf } from "../stream/receiver-position.ts";
 import { deflated, inflated } from "../../fleet/deflated.ts";
 import { differenceTo, packBundles, packedBundles, plainBundlesMax } from "./stored-bundles.ts";
-import { storedChanges, storedEntryState } from "./stored-message.ts";
+import { storedChanges, storedEntryState, storedReason } from "./stored-message.ts";
 import { storedApps, storedPart, storedPlaces } from "./stored-named-apps.ts";
 import { storedVersion } from "../../fleet/stored-version.ts";
 
@@ -26,6 +26,7 @@ type FlatField = Exclude<keyof Entry, "matching" | "details" | "pullRequest"> | 
 /** The fields in which an entry differs from `usualEntry`. null stands for a field that is absent. */
 const unusual = z.object({
   content: z.enum(["whole", "partial", "undone", "unknown"]).optional(),
+  unknownReason: storedReason,
   changedBy: text.optional(),
   loss: z.enum(losses).optional(),
   spans: text.optional(),
@@ -204,7 +205,7 @@ interface Former {
  */
 export function ledgerOf({ deployedCommit: deployed, missed, queue, deployedRow, touched }: Former): Ledger {
   const { commit: at = deployed, updatedMs: ms = 0, total = 0, ready = 0, owners = [] } = deployedRow ?? {};
-  const untraced = (entry: Entry): Entry => ({ ...entry, ...inDoubt(entry) });
+  const untraced = (entry: Entry): Entry => ({ ...entry, ...markUnknown(entry, undefined) });
   const told = touched.map((number) => {
     const entry = usualEntry([number, "", owners.includes(number) ? "deployed" : "unconfirmed", 0, ms, total, "", {}]);
     return untraced({ ...entry, state: { ...entry.state, commit: deployedRow?.rolledBackTo || at, ready } });

@@ -19,6 +19,7 @@ import { storedAppName, storedAppNews, storedApps, storedPlaces, storedStage } f
 import type { Shape } from "./shape.ts";
 import { storedVersion } from "../../fleet/stored-version.ts";
 import { type FormerLists, withFormerLists } from "../../former/message-lists.ts";
+import { unconfirmedReasons } from "../../pull-requests/unconfirmed.ts";
 
 const text = z.string();
 const number = z.number();
@@ -27,6 +28,9 @@ const named = z.looseObject({ namespace: text, name: text });
 const event = z.enum(eventTypes);
 
 export const storedRemedies = z.array(z.object({ bundle: text, yaml: text } satisfies Shape<Remedy>));
+
+/** A reason from a later release is dropped, so that the rest of the stream stays readable. */
+export const storedReason = z.enum(unconfirmedReasons).optional().catch(undefined);
 
 export const storedEntryState = z.object({
   word: z.enum(words),
@@ -56,6 +60,7 @@ export const storedEntryState = z.object({
     })
     .optional(),
   crash: z.object({ bundle: text, fault: z.enum(podFaults), text }).optional(),
+  reason: storedReason,
   isUnderWay: z.literal(true).optional(),
   departure: z.object({ from: text, how: z.enum(["rollback", "rewrite", "switch"]) }).optional(),
 } satisfies Shape<EntryState>);
@@ -225,7 +230,7 @@ export const storedMessage = z.looseObject({
   blamed: texts.optional(),
   listsCulprits: z.boolean().optional(),
   pushers: z.array(text).optional(),
-  fates: z.array(z.looseObject({ commit: text, fate: text })),
+  fates: z.array(z.looseObject({ commit: text, fate: text, reason: storedReason })),
   commitText: z.looseObject({ author: text, firstLine: text } satisfies Shape<CommitText>).optional(),
   forHistory: z
     .object({

@@ -51,6 +51,7 @@ export const storedRow = z.looseObject({
     | "sharedWith"
     | "by"
     | "isUnderWay"
+    | "unconfirmedReason"
     | "podFault"
     | "hasRun"
     | "formerCause"

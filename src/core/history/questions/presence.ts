@@ -3,6 +3,7 @@ import { editOf } from "../edits.ts";
 import type { PastPullRequest, PastPush, PastRollout, RolloutHistory, TakenAway } from "../rollout-history.ts";
 import { type Change, changeOfPullRequest } from "./change.ts";
 import { historyOfBundle } from "../bundle-history.ts";
+import type { UnconfirmedReason } from "../../pull-requests/unconfirmed.ts";
 
 /**
  * What became of a change on one stage.
@@ -14,7 +15,7 @@ import { historyOfBundle } from "../bundle-history.ts";
  * - deploying, failed, heldUp, replaced: it has not reached every cluster.
  * - rolledBack, reverted, rewritten: it was taken away. "removed" says that of the whole stage.
  * - overwritten: it failed, and a later change replaced its lines.
- * - unconfirmed: a later change may have removed it, or switched it off.
+ * - unconfirmed: there is no evidence that it runs.
  */
 export type PresenceState =
   | "runs"
@@ -44,6 +45,8 @@ export interface Presence {
   readonly rollout?: PastRollout | undefined;
   /** With "ran" and "superseded": the landing that edited the change's lines, if it is known. */
   readonly by?: string | undefined;
+  /** Why the state is "unconfirmed". */
+  readonly reason?: UnconfirmedReason | undefined;
   /** Why the state is "unknown". */
   readonly doubt?: "beforeHistory" | "incompleteRollout" | "mayBeCopied" | "createdAgain" | "notKept" | undefined;
 }
@@ -117,7 +120,7 @@ export function isDeployed({ deployedMs }: PastRollout): boolean {
 
 export interface ChangeFilters {
   readonly brings: (rollout: PastRollout) => boolean;
-  readonly takes: (rollout: PastRollout) => Pick<TakenAway, "by"> | undefined;
+  readonly takes: (rollout: PastRollout) => Pick<TakenAway, "by" | "reason"> | undefined;
 }
 
 /**
@@ -156,7 +159,7 @@ function settledPresence(history: RolloutHistory, change: Change, { brings, take
   const doubtful = since.findLast((it) => (isCommit ? back !== undefined : it.mayLackPullRequests === true));
   if (doubtful !== undefined) return { state: "unknown", doubt: "incompleteRollout", rollout: doubtful };
   const taken = takes(rollout);
-  if (taken !== undefined) return { state: takenStates[taken.by], sinceMs: rollout.deployedMs, rollout };
+  if (taken !== undefined) return { state: takenStates[taken.by], reason: taken.reason, sinceMs: rollout.deployedMs, rollout };
   if (back !== undefined) return { state: "rolledBack", sinceMs: back.deployedMs, rollout: back };
   if (rollout.outcome === "rolledBack" && fromIt.every((it) => it === rollout || it.rolledBackFrom === undefined))
     return { state: "rolledBack" };

@@ -12,6 +12,7 @@ import type { StandingFailure } from "../sentences/standing-failure.ts";
 import { type Sentence, storedWaitOf, waitSentenceOf } from "../sentences/sentence.ts";
 import { limits } from "../../limits.ts";
 import { storeCause } from "../../released/cause.ts";
+import type { UnconfirmedReason } from "../../pull-requests/unconfirmed.ts";
 
 /** One row of a pull request's comment: the state of that pull request in one stream (GitRepo × target). */
 export interface CommentRow {
@@ -40,6 +41,8 @@ export interface CommentRow {
   readonly isUnderWay?: true | undefined;
 
   readonly remarks?: Pick<EntryState, "isSuperseded" | "changedSince" | "failingBeside">;
+  /** With "unconfirmed". Never stored. */
+  readonly unconfirmedReason?: UnconfirmedReason | undefined;
   /** Set in the row of one pull request whose own Pods show a fault. `detail` has their cause. Never stored. */
   readonly podFault?: PodFault;
   /** Set with `podFault` if the change was deployed before its Pods began to crash. Never stored. */

@@ -269,3 +269,11 @@ test("a stage's word in a GitRepo's name does not change the order of rows that 
   const rows = ["cart", "dev-portal"].map((name) => row({ gitRepo: `a/${name}`, whole: { name }, target: "prod" }));
   expect(commentBody({ marker, rows })).toContain("### ✅ cart and dev-portal are deployed to prod\n");
 });
+
+test("rows that are not confirmed for different reasons each get their own explanation", () => {
+  const reasons = { staging: "copyDiffers", prod: "clustersGone" } as const;
+  const rows = Object.entries(reasons).map(([target, unconfirmedReason]) =>
+    row({ target, state: "unconfirmed", unconfirmedReason }),
+  );
+  expect(commentBody({ marker: "", rows })).toMatch(/^In prod, the clusters .*\.\n\nIn staging, the promotion .*\.$/m);
+});

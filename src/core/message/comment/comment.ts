@@ -6,9 +6,11 @@ import type { CommentRow } from "./comment-row.ts";
 import { rowsText, wholeLine } from "./comment-table.ts";
 import { verdictLine } from "./comment-verdict.ts";
 import { appsOfRow, gitRepoName, nameText, stageNaming } from "./comment-words.ts";
-import { moreNotShown } from "../sentences/names.ts";
+import { listNames, moreNotShown } from "../sentences/names.ts";
 import { shortLabel, urgencyOf } from "./row-verdict.ts";
+import { escapeMarkdown } from "../../text/escape-markdown.ts";
 import { capitalised } from "../../text/letter-case.ts";
+import { explainUnconfirmed } from "../../pull-requests/unconfirmed.ts";
 
 export interface Comment {
   /** From `commentMarker`; the first line of the body. */
@@ -53,7 +55,7 @@ export function commentBody({ marker, installation = "", rows, targets }: Commen
     ...fitting([...failedAppsNotes(concerned), ...moveNotes(concerned)], "remark"),
     ...fitting(causeNotes([...shown], { nameOf, verdict }), "error"),
     ...(isUnfolded ? [...table, ""] : []),
-    ...(concerned.some((it) => it.state === "unconfirmed") ? [unconfirmedNote] : []),
+    ...fitting(explainUnconfirmedRows(concerned, nameOf), "remark"),
     ...fitting(formerCauseNotes([...shown], { nameOf, verdict }), "error"),
     ...fitting(changeLists(concerned, nameOf), "rollout"),
     ...fitting(neighbourNotes(concerned, nameOf), "remark"),
@@ -88,7 +90,15 @@ function smallPrint(facts: readonly string[]): string {
   return `<sub>${capitalised(facts.join(" · "))}</sub>`;
 }
 
-const unconfirmedNote = "Signalman cannot show that this change runs. A later change may have removed it, or switched it off.\n";
+/** One sentence for each reason. It names its rows only if the reasons differ. */
+function explainUnconfirmedRows(rows: readonly CommentRow[], nameOf: (row: CommentRow) => string): readonly string[] {
+  const unconfirmed = rows.filter((it) => it.state === "unconfirmed");
+  const byReason = Map.groupBy(unconfirmed, (it) => it.unconfirmedReason);
+  return [...byReason].map(([reason, own]) => {
+    const where = byReason.size > 1 ? `in ${escapeMarkdown(listNames(own.map(nameOf), own.length))}, ` : "";
+    return `${capitalised(where + explainUnconfirmed(reason))}.\n`;
+  });
+}
 
 const alwaysShown: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"]>(["failed", "removed"]);
 

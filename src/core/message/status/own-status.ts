@@ -45,7 +45,7 @@ export function ownStatusOf(entry: Entry, surroundings: Surroundings): OwnStatus
   if (isOpen(state)) return { ...commitState("failure", troubleSentence(entry, surroundings)), over: "anything" };
   if (state.word === "rolledBack") return departureStatus(state);
   const result = state.word === "changed" ? "replaced" : state.word === "reverted" ? "reverted" : "unconfirmed";
-  return unlessSuccess(lostLinesStatus(result, { by, running: shortSha(state.commit) }));
+  return unlessSuccess(lostLinesStatus(result, { by, reason: state.reason }));
 }
 
 function departureStatus({ commit, departure, ready, total }: EntryState): OwnStatus {

@@ -12,6 +12,7 @@ import { labelOf, verdictWords } from "../sentences/verdict-words.ts";
 import { deployedWithText } from "../../released/status-words.ts";
 import { lowered } from "../../text/letter-case.ts";
 import type { GitRepoCounts } from "../../verdict/rollout.ts";
+import { type UnconfirmedReason, explainUnconfirmed } from "../../pull-requests/unconfirmed.ts";
 
 /** The content of a commit status: its state, and one line of at most `limits.statusDescriptionMax` code points. */
 export interface CommitState {
@@ -70,7 +71,7 @@ export function ownStatusOn(commit: string, { own }: Pick<Message, "own">): OwnS
 }
 
 /** The status for a commit that was replaced before it settled, or is no longer reported. `message` decides its result. */
-export function resultDescription({ commit, result, hasFailed, by }: CommitResult, message: Message): CommitState {
+export function resultDescription({ commit, result, hasFailed, by, reason }: CommitResult, message: Message): CommitState {
   const now = currentShortSha(message);
   const replaced = labelOf({ kind: "replaced", rest: ` by ${now}` });
   switch (result) {
@@ -87,7 +88,7 @@ export function resultDescription({ commit, result, hasFailed, by }: CommitResul
     case "reverted":
     case "replaced":
     case "unconfirmed":
-      return lostLinesStatus(result, { by: by ?? now, running: message.rollout.phase === "ready" ? now : "" });
+      return lostLinesStatus(result, { by: by ?? now, reason });
     case "leftBehind":
       return commitState("failure", { opening: `Not deployed: Fleet went back to ${now}, which failed` });
     case "rewritten":
@@ -127,17 +128,16 @@ function currentShortSha({ rolledBackTo, commit }: Message): string {
   return shortSha(rolledBackTo || commit);
 }
 
-/** The status of a commit whose change was undone, or may have been. `running` is "" if no commit is known to run. */
+/** The status of a commit whose change was undone, or is not known to run. */
 export function lostLinesStatus(
   result: "reverted" | "replaced" | "unconfirmed",
-  { by, running }: { readonly by: string; readonly running: string },
+  { by, reason }: { readonly by: string; readonly reason: UnconfirmedReason | undefined },
 ): CommitState {
   const { reverted, failed, replaced, unconfirmed } = verdictWords;
   if (result === "reverted") return commitState("failure", { opening: `${reverted.label} by ${by}` });
   if (result === "replaced")
     return commitState("failure", { opening: `${failed.label}, and ${lowered(replaced.label)} by ${by}` });
-  const subject = running === "" ? "what runs" : `${running} runs, and`;
-  return commitState("error", { opening: `${unconfirmed.label}: ${subject} may no longer have this change` });
+  return commitState("error", { opening: `${unconfirmed.label}: ${explainUnconfirmed(reason)}` });
 }
 
 /** The status of a commit that Fleet has left after a force-push, or for another branch or pin. */

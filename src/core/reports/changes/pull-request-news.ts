@@ -245,7 +245,10 @@ export function withEvidence(commitResults: readonly CommitResult[], { entries }
     if (result.result !== "deployed" && result.result !== "ran") return result;
     const lacking = entries.find((it) => it.commit === result.commit && copiedAs(it) === undefined && lacksEvidence(it));
     if (lacking === undefined) return result;
-    return { ...result, ...(isOpen(lacking.state) ? { result: "unconfirmed" } : resultOfState(lacking.state)) };
+    return {
+      ...result,
+      ...(isOpen(lacking.state) ? { result: "unconfirmed", reason: "notSeenRunning" } : resultOfState(lacking.state)),
+    };
   });
 }
 

@@ -70,7 +70,8 @@ function closedRow(state: EntryState, latest: CommentRow): CommentRow {
     if (departure.how === "rollback") return { ...left, state: "rolledBack" };
     return { ...left, state: "rewritten", ...(departure.how === "switch" && { isSwitched: true }) };
   }
-  if (word === "reverted" || word === "unconfirmed") return { ...row, state: word, isUnderWay };
+  if (word === "reverted") return { ...row, state: word, isUnderWay };
+  if (word === "unconfirmed") return { ...row, state: word, unconfirmedReason: state.reason };
   if (crash !== undefined)
     return { ...row, state: "inProgress", ready: 0, podFault: crash.fault, detail: waitingFor(crash.text), hasRun: true };
   if (word === "changed") return { ...row, state: "replaced", remarks: { isSuperseded } };
