@@ -1,9 +1,10 @@
 import { bundleNameOf, plainName } from "../fleet/bundle-name.ts";
+import { differsByCluster } from "../verdict/bundles/target-bundles.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import { configuredFolders, filesBelow, foldersAround } from "./bundle-folders.ts";
 import type { Entry } from "./entry.ts";
-import { anyFolder } from "./folders.ts";
-import type { Ledger } from "./ledger.ts";
+import { anyFolder, isUndeployed } from "./folders.ts";
+import { type Ledger, hasLeft } from "./ledger.ts";
 import { type Stages, isForAllStages, stageOfFiles } from "./stage-files.ts";
 
 // Only a bundle with evidence of a change can give that change a success. The usual evidence is the difference between the bundle
@@ -21,6 +22,7 @@ export function findBundlesByFiles(
   const folders = entry.matching?.folders ?? [];
   const hasOneBundle = bundles.length <= 1 && ledger.isDivided !== true;
   if (ledger.bundles?.length !== 0 || hasOneBundle || entry.place !== "inside" || folders.includes(anyFolder)) return undefined;
+  if (folders.every(isUndeployed)) return undefined;
   const ofFolders = new Set(folders.flatMap(foldersAround).map((it) => bundleNameOf(gitRepo, it)));
   // A fleet.yaml can give its bundle any name, and editing that file is how an app comes to its first cluster.
   const mayHaveOwnName = configuredFolders(entry).some((it) => !bundles.includes(bundleNameOf(gitRepo, it)));
@@ -41,11 +43,16 @@ export function maySharePastSuccess(entry: Entry, ledger: Ledger, { rollout, sta
   if (entry.state.jobError !== undefined) return false;
   // Without earlier bundles to compare with, a later match would show no more.
   if (ledger.bundles === undefined) return true;
-  const isBeside = (it: Entry) => it.commit !== entry.commit && it.impact === "own" && it.cameWith === entry.cameWith;
+  const isBeside = (it: Entry) =>
+    it.commit !== entry.commit && !hasLeft(it) && it.impact === "own" && it.cameWith === entry.cameWith;
   if (ledger.bundles.length > 0 && !ledger.entries.some(isBeside)) return true;
-  const present = [...(rollout.targetBundles?.byName.values() ?? [])].flatMap((it) => (it.isOnTarget ? it.facts : []));
+  const { gitRepo, targetBundles } = rollout;
+  const present = [...(targetBundles?.byName.values() ?? [])].flatMap((it) => (it.isOnTarget ? it.facts : []));
   return [...ledger.bundles, ...present].some(({ name }) => {
-    const files = filesBelow(entry, { gitRepo: rollout.gitRepo.name, bundle: name }) ?? [];
-    return files.some(isForAllStages) || stageOfFiles(files, stages) === "own";
+    const files = filesBelow(entry, { gitRepo: gitRepo.name, bundle: name }) ?? [];
+    const record = targetBundles?.byName.get(name)?.record;
+    const isAlikeEverywhere = record !== undefined && !differsByCluster(record);
+    const stage = stageOfFiles(files, stages);
+    return stage === "own" || files.some(isForAllStages) || (files.length > 0 && stage === "any" && isAlikeEverywhere);
   });
 }

@@ -52,15 +52,16 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, isOfApplic
   const isFinal =
     phase === "ready" || (targetBundles.isSettled && isShown && (phase === "failed" || revised.every((it) => it.isKnown)));
   const present = { gitRepo: rollout.gitRepo.name, bundles: [...targetBundles.byName.keys()] };
+  const linkedByFiles = new Map(isOfApplication ? [] : fresh.map((it) => [it, findBundlesByFiles(it, ledger, present)]));
   const matched = withEntries(ledger, (entry) => {
     if (entry.matching === undefined) return isFinal && hasLostItsPlaces(entry, targetBundles, before) ? asLost(entry) : entry;
-    const byFiles = matches.has(entry) && !isOfApplication ? findBundlesByFiles(entry, ledger, present) : undefined;
+    const byFiles = linkedByFiles.get(entry);
     const { places, isShared, bundles: compared } = matches.get(entry) ?? {};
     const bundles = compared?.filter((it) => byFiles?.includes(it) !== false);
     const unwritten = unwrittenBundlesOf(entry, rollout);
     if (unwritten !== undefined) return withPartialMatch(entry, { unwritten, written: bundles ?? [], isFinal });
     if (isFinal && byFiles?.length === 0 && isOpen(entry.state))
-      return asLost({ ...entry, bundles: undefined, matching: undefined });
+      return asLost({ ...entry, bundles: undefined, matching: undefined }, "noBundle");
     const names = bundlesOf({ bundles, places }) ?? [];
     const isListed = names.length > 0 && ledger.bundles !== undefined && entry.number !== 0;
     const changes = isListed ? describe?.({ names, before: names.flatMap((it) => before.get(it) ?? []), places }) : undefined;
@@ -71,10 +72,15 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, isOfApplic
     if (!isFinal && isSame) return entry;
     return withDetails({ ...entry, bundles, places, isShared, matching: isFinal ? undefined : entry.matching }, { changes });
   });
-  const bundles = isFinal ? seenBundles(targetBundles, before) : ledger.bundles;
+  const bundles = isFinal ? seenBundles(targetBundles, before) : (ledger.bundles ?? emptyWithoutClusters(targetBundles));
   if (matched === ledger && isSameValue(bundles, ledger.bundles)) return ledger;
   // `isDivided` is set only together with another change. Otherwise an upgrade would cause a write of every stream.
   return { ...matched, bundles, ...(Math.max(targetBundles.byName.size, before.size) > 1 && { isDivided: true }) };
+}
+
+/** A ledger that begins without clusters notes that, because the first cluster makes every bundle look changed. */
+function emptyWithoutClusters({ isSettled, byName }: TargetBundles): readonly SeenBundle[] | undefined {
+  return isSettled && byName.size > 0 && ![...byName.values()].some(mayBeOnTarget) ? [] : undefined;
 }
 
 interface PartialMatch {

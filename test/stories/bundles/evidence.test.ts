@@ -38,6 +38,17 @@ describe("a change that is merged while the GitRepo has no cluster", () => {
   test.each([[["cache", "cart", "pay"]], [["cart", "pay"]]])("is not credited with the other apps of %j", async (names) => {
     await using it = await startShop({ files: apps(...names) });
     expect(await mergeWithoutClusters(it, release("pay", 3), deletePay(it))).toMatch(notConfirmed);
+    expect(it.status({ pullRequest: 2 }).text()).not.toContain("came with");
+  });
+
+  test("is not credited with other apps if Signalman has never seen a cluster", async () => {
+    await using it = await startShop();
+    await setStages(it, {});
+    await it.stage.notify("late", {
+      destinations: [{ name: "status", github: { commitStatus: { scope: "apps", context: "late" } } }],
+    });
+    await mergeWithoutClusters(it, release("pay", 3), deletePay(it));
+    expect((await it.host.statuses(it.merges[1]!.sha)).get("late")?.description).toMatch(/^Not confirmed/);
   });
 
   test("is not credited with other apps while the Job fails", async () => {

@@ -126,7 +126,7 @@ function hasBundleError({ deployment }: JudgedDeployment, scope: Scope): boolean
   return bundleAssignment(scope, deployment.bundleName)?.health.code === "BundleError";
 }
 
-function differsByCluster({ digests, gitValues }: BundleRecord): boolean {
+export function differsByCluster({ digests, gitValues }: BundleRecord): boolean {
   return digests !== undefined || gitValues === "byTarget";
 }
 
