@@ -18,7 +18,7 @@ import {
   withEntries,
 } from "./ledger.ts";
 import { mayConcern } from "./folders.ts";
-import { isOverwritten, markUnknown } from "./trace.ts";
+import { isOverwritten, linesOf, markUnknown } from "./trace.ts";
 import { maySwitchOff } from "./trouble.ts";
 import { asLost, hasLostItsClusters } from "./own-clusters.ts";
 
@@ -36,8 +36,11 @@ export interface Success extends Moment {
 
 type Said = Omit<EntryState, keyof Moment>;
 
-/** Updates the states that need no outcome: an undone change becomes "reverted", and a change that returns is open again. */
-export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
+/**
+ * Updates the states that need no outcome: an undone change becomes "reverted", and a change that returns is open again. `runs`
+ * returns true for an entry that is about to get a success.
+ */
+export function whileUnderWay(ledger: Ledger, moment: Moment, runs?: (entry: Entry) => boolean): Ledger {
   return withEntries(ledger, (entry) => {
     const { word, hasFailed, wasDeployed } = entry.state;
     if (hasLeft(entry) || hasReturnedOverwritten(entry)) return entry;
@@ -48,9 +51,23 @@ export function whileUnderWay(ledger: Ledger, moment: Moment): Ledger {
     const hadLost = word === "changed" || word === "unconfirmed" || word === "reverted" || entry.state.changedSince !== undefined;
     const isWholeAgain = entry.content === "whole" && hadLost;
     if (word !== "rolledBack" && !isWholeAgain) return entry;
+    if (isRestoredByAnother(entry, ledger) && runs?.(entry) !== true) return entry;
     const impact = entry.impact === "own" ? entry.impact : undefined;
     return said({ ...entry, impact, cameWith: moment.commit }, { ...moment, word: "open", hasFailed, wasDeployed }, version);
   });
+}
+
+/**
+ * True if the change has failed, its revert was deployed, and a newer landing that has no success yet has brought its lines back. That landing
+ * is responsible for the rollout, so the change stays "reverted" until its lines run. A rollback of the revert has no such landing.
+ */
+function isRestoredByAnother(entry: Entry, { entries }: Ledger): boolean {
+  const { word, hasFailed, isUnderWay } = entry.state;
+  if (word !== "reverted" || hasFailed !== true || isUnderWay === true || entry.impact !== "own") return false;
+  const later = entries.slice(entries.indexOf(entry) + 1);
+  const isOwnLine = (it: { key: string; made: number }) =>
+    linesOf(entry).some(({ key, made }) => key === it.key && made * it.made > 0);
+  return later.some((it) => !hasLeft(it) && isOpen(it.state) && linesOf(it).some(isOwnLine));
 }
 
 /**
@@ -69,7 +86,7 @@ function isEditedAfterRunning({ state, content, loss }: Entry): boolean {
 export function afterSuccess(before: Ledger, success: Success, numberPrefix: string): Ledger {
   const { departureFrom, targetBundles, isByBundle = false, hasSettled, failingBeside, ...moment } = success;
   const isDue = (entry: Entry) => hasSettled?.(entry) !== false;
-  const ledger = withEntries(whileUnderWay(before, moment), (it) => {
+  const ledger = withEntries(whileUnderWay(before, moment, isDue), (it) => {
     if (targetBundles === undefined || !isDue(it)) return it;
     if (hasLostItsClusters(it, targetBundles)) return asLost(it);
     const isInDoubt = it.place === "inside" && maySwitchOff(it, before, targetBundles);
