@@ -1,7 +1,7 @@
-import { bundleNameOf, plainName } from "../fleet/bundle-name.ts";
+import { bundleNameOf } from "../fleet/bundle-name.ts";
 import { differsByCluster } from "../verdict/bundles/target-bundles.ts";
 import type { Rollout } from "../verdict/rollout.ts";
-import { configuredFolders, filesBelow, foldersAround } from "./bundle-folders.ts";
+import { filesBelow, foldersAround } from "./bundle-folders.ts";
 import type { Entry } from "./entry.ts";
 import { anyFolder, isUndeployed } from "./folders.ts";
 import { type Ledger, hasLeft } from "./ledger.ts";
@@ -24,9 +24,8 @@ export function findBundlesByFiles(
   if (ledger.bundles?.length !== 0 || hasOneBundle || entry.place !== "inside" || folders.includes(anyFolder)) return undefined;
   if (folders.every(isUndeployed)) return undefined;
   const ofFolders = new Set(folders.flatMap(foldersAround).map((it) => bundleNameOf(gitRepo, it)));
-  // A fleet.yaml can give its bundle any name, and editing that file is how an app comes to its first cluster.
-  const mayHaveOwnName = configuredFolders(entry).some((it) => !bundles.includes(bundleNameOf(gitRepo, it)));
-  return bundles.filter((it) => ofFolders.has(it) || (mayHaveOwnName && !it.startsWith(`${plainName(gitRepo)}-`)));
+  // A bundle with its own `name:` does not show its folder, so it could be any other app's.
+  return bundles.filter((it) => ofFolders.has(it));
 }
 
 interface Target {

@@ -79,10 +79,11 @@ describe("a change that is merged while the GitRepo has no cluster", () => {
     expect(await mergeWithoutClusters(it, { "apps/cart/settings.yaml": "size: 2\n" })).toMatch(notConfirmed);
   });
 
-  test("is deployed if it adds a bundle with a name of its own", async () => {
-    await using it = await startShop();
-    const change = { ...apps("wiki"), "apps/wiki/fleet.yaml": "name: handbook\n" };
-    expect(await mergeWithoutClusters(it, change)).toBe("success: handbook (wiki 1) is deployed to prod");
+  test("is not credited with another app if both have names of their own", async () => {
+    const names = { "apps/cart/fleet.yaml": "name: basket\n", "apps/pay/fleet.yaml": "name: till\n" };
+    await using it = await startShop({ files: { ...apps("cart", "pay"), ...names } });
+    const change = { "apps/pay/fleet.yaml": "name: till\ndefaultNamespace: pay\n" };
+    expect(await mergeWithoutClusters(it, change, deletePay(it))).toMatch(notConfirmed);
   });
 });
 
