@@ -2,6 +2,7 @@ import type { AppName } from "../fleet/record.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 import type { Version } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
+import type { BundleTags } from "../pull-requests/value-tags.ts";
 import type { BeforeAndAfter, BundleChange, Changes } from "../verdict/bundles/bundle-changes.ts";
 import type { NamedApp, NamedApps } from "../verdict/bundles/named-apps.ts";
 import type { BundleFacts, Rollout, TargetBundle } from "../verdict/rollout.ts";
@@ -22,6 +23,8 @@ interface Naming {
   readonly changes: Changes | undefined;
   /** The versions of one bundle, or else of the whole GitRepo. */
   readonly versionsOf: (facts?: BundleFacts) => readonly Version[];
+  /** The tags that Helm values set before the change, as far as they are known. */
+  readonly formerTags?: readonly BundleTags[] | undefined;
   /** What a bundle was called before it was removed. */
   readonly formerNameOf?: ((bundle: string) => AppName | undefined) | undefined;
 }
@@ -44,7 +47,7 @@ export function namedApps(naming: Naming): NamedApps {
   const clusters = clusterNames(rollout, named.length === 0 ? present : bundles);
   return {
     commit: key.commit,
-    listed: named.length === 0 ? [withVersion(whole, isOneApp ? versionsOfWhole() : [], moved)] : distinct(named),
+    listed: named.length === 0 ? [withVersion(whole, isOneApp ? versionsOfWhole() : [], { ...naming, moved })] : distinct(named),
     ...(named.length > 0 && count > named.length && { more: count - named.length }),
     ...(moreRemoved > 0 && { moreRemoved }),
     ...(apps.whole.stage && { stage: apps.whole.stage }),
@@ -84,7 +87,7 @@ function ofBundle(bundle: string, naming: Naming, moved: readonly BundleChange[]
   if (isRemoved(bundle, naming)) return { ...app, isRemoved: true, ...(keepsResources && { keepsResources }) };
   if (found === undefined || !found.isKnown || !found.isOnTarget) return app;
   const own = moved.filter((it) => it.name === bundle);
-  return withVersion(app, withoutIdleJobs(versionsOf(found.facts), [found], own), own);
+  return withVersion(app, withoutIdleJobs(versionsOf(found.facts), [found], own), { ...naming, moved: own });
 }
 
 function isRemoved(bundle: string, { rollout, changes }: Naming): boolean {
@@ -145,10 +148,15 @@ function withoutIdleJobs(versions: readonly Version[], bundles: readonly TargetB
   return versions.filter((it) => it.kind !== "image" || !isOfJobs(it) || isMoved(it));
 }
 
+interface VersionHistory extends Pick<Naming, "formerTags"> {
+  /** The app's bundles that were added or changed. */
+  readonly moved: readonly BundleChange[];
+}
+
 /** Adds the app's version. If the change replaced only another version, such as a sidecar's, adds that version and its owner. */
-function withVersion(app: NamedApp, versions: readonly Version[], changes: readonly BundleChange[]): NamedApp {
+function withVersion(app: NamedApp, versions: readonly Version[], history: VersionHistory): NamedApp {
   const moveTo = ({ kind, name: image, version }: Version) =>
-    changes
+    history.moved
       .flatMap((it) => (kind === "chart" ? chartMove(it) : (it.images?.filter((one) => one.name === image) ?? [])))
       .find((it) => it.after === version && it.before !== version);
   const leading = leadingVersionOf(app.name, versions);
@@ -161,12 +169,16 @@ function withVersion(app: NamedApp, versions: readonly Version[], changes: reado
   const chosen = isOwnNews ? leading : (component ?? (isApps ? leading : undefined));
   const shown = chosen && withOwner(app.name, chosen, versions);
   const before = chosen && moveTo(chosen)?.before;
-  const keepsVersion = changes.length > 0 && chosen?.kind !== "pin" && !changes.some(movesVersion);
-  return shown === undefined ? app : { ...app, ...shown, ...(before && { before }), ...(keepsVersion && { keepsVersion }) };
+  if (chosen === undefined || shown === undefined) return app;
+  return { ...app, ...shown, ...(before && { before }), ...(keepsVersion(chosen, history) && { keepsVersion: true }) };
 }
 
-function movesVersion(change: BundleChange): boolean {
-  return change.images !== undefined || chartMove(change).length > 0;
+/** A change may not list the tags of Helm values, so such a tag must also be known from before. */
+function keepsVersion({ kind, version, isSetInValues }: Version, { moved, formerTags = [] }: VersionHistory): boolean {
+  const hadTag = ({ name }: BundleChange) =>
+    formerTags.some((it) => it.name === name && it.tags.some((tag) => tag.version === version));
+  const movesVersion = (change: BundleChange) => change.images !== undefined || chartMove(change).length > 0;
+  return moved.length > 0 && kind !== "pin" && !moved.some(movesVersion) && (isSetInValues !== true || moved.some(hadTag));
 }
 
 /** The chart versions that a change brought. For a bundle of several charts, `before` and `after` are comma-separated lists. */

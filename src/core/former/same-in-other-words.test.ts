@@ -86,6 +86,8 @@ test("what 0.5.0 wrote about an unconfirmed change is not written again", () => 
   for (const subject of ["4f2a91c runs, and", "what runs"])
     expect(isSameStatus(`error Not confirmed: ${subject} may no longer have this change`, `error ${description}`)).toBe(true);
   const body = commentBody({ marker: "", rows: [stageRow("prod", { state: "unconfirmed" })] });
-  const shown = body.replace("this change runs.", "this change runs. A later change may have removed it, or switched it off.");
+  const shown = body
+    .replace("3/3 clusters ready", "clusters 3/3")
+    .replace("this change runs.", "this change runs. A later change may have removed it, or switched it off.");
   expect([shown === body, isSameComment(shown, body)]).toEqual([false, true]);
 });

@@ -66,7 +66,7 @@ test("a fix that fails too is told under the open alert", async () => {
   await it.merge("Wrong", image("pay", "acme/pay:2.l"), failsMs);
   it.chat();
   await it.merge("Still wrong", image("pay", "acme/pay:3.l"), failsMs);
-  expect(it.chat()).toContain("❌ pay 1 → 3.l is still failing in prod · Typo by author1");
+  expect(it.chat()).toContain("❌ pay 1 → 3.l is still failing in prod · Wrong by author1");
   expect(it.alerts).toHaveLength(2);
 });
 
@@ -134,9 +134,7 @@ test("a change of one stage's values is nothing for the other", async () => {
     { "apps/cart/staging.yaml": "replicas: 2\n", "apps/wiki/staging.yaml": "replicas: 2\n" },
     failsMs,
   );
-  expect(it.chat()).toEqual([
-    "✅ A change to cart (version 1) and wiki (version 1) is deployed to staging · Staging only by author1",
-  ]);
+  expect(it.chat()).toEqual(["✅ A change to cart and wiki is deployed to staging · Staging only by author1"]);
 });
 
 test("a pin to an older commit is a rollback of the apps that it takes back", async () => {

@@ -49,7 +49,7 @@ test("no message mixes the name, the cause and the author of two apps, and a ver
   await it.merge("Pay 3", image("pay", "acme/pay:3.l"), 0);
   await it.merge("Cart", { "apps/cart/odd.yaml": "kind: Nothing\n" }, failsMs);
   expect(it.newPosts("/slack").map((post) => `${String(post["text"])} ${/<@\w+> /.exec(JSON.stringify(post))?.[0]}`)).toEqual([
-    expect.stringMatching(/^❌ cart 1 failed [^·]* · [^·]*no matches for kind[^·]* · Cart by author3 <@U3> $/),
+    expect.stringMatching(/^❌ A change to cart failed [^·]* · [^·]*no matches for kind[^·]* · Cart by author3 <@U3> $/),
     expect.stringMatching(/^❌ pay 2 → 3.l failed [^·]* · [^·]*not ready since[^·]* · Pay 3 by author2 <@U2> $/),
   ]);
 });

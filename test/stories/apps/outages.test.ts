@@ -263,7 +263,7 @@ test("a cluster that failed and went offline keeps the alert open, also if a fix
   ]);
   it.stage.fleet.setClusterOnline("c2", true);
   await it.pass();
-  expect([it.chat(), it.openAlerts(), it.gauge()]).toEqual([["✅ pay 2 has stopped failing in prod"], [], []]);
+  expect([it.chat(), it.openAlerts(), it.gauge()]).toEqual([["✅ pay has stopped failing in prod"], [], []]);
 });
 
 test("a receiver that was down still gets a failure that a later success has not ended", async () => {

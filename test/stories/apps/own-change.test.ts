@@ -52,7 +52,7 @@ describe("whose change it is", () => {
     await using it = await startStory({ files, hasStages: true });
     await it.merge("Blue", { "apps/cart/values-blue.yaml": "size: 2\n" }, 0);
     await it.merge("Green", { "apps/cart/values-green.yaml": "size: 3\n" }, deploysMs);
-    expect(it.headline(1)).toMatchInlineSnapshot(`"✅ cart 1 is deployed (in one rollout with #2)"`);
+    expect(it.headline(1)).toMatchInlineSnapshot(`"✅ A change to cart (version 1) is deployed (in one rollout with #2)"`);
     expect(it.chat()).toMatchInlineSnapshot(`
       [
         "✅ A change to cart (version 1) is deployed to prod · These changes came in one rollout, and some may have changed nothing here · Blue by author1 · Green by author2",
@@ -165,7 +165,7 @@ describe("while a change waits", () => {
           : it.pass(50_000));
       const cause = "the cluster has not picked the change up";
       expect(await it.toldTo(1)).toEqual([
-        expect.stringMatching(/^⏳ A change to cart is not yet deployed to prod$/),
+        expect.stringMatching(/^⏳ (?:A change to )?cart is not yet deployed to prod$/),
         expect.stringContaining(cause),
       ]);
       expect(it.comment(1)).toContain(cause);

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { bundles } from "../bundles/estate.ts";
 import { app, plain } from "../bundles/pod-estate.ts";
 import { everyCluster } from "../../support/workloads/downstream.ts";
+import { chart, startWorld, tags } from "../stages/world.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
 import { apps, failsMs, shipped } from "./on-call.ts";
 
@@ -67,9 +68,9 @@ test("a revert ends a warning as soon as its pull request says that it is deploy
   expect(it.chat().map(plain)).toEqual([expect.stringMatching(/^⚠️ cart 1 → 2.l cannot pull its image/)]);
   await it.merge("Revert", app("cart", "acme/cart:1"), deploysMs);
   expect(it.headline(2)).toMatch(/^✅/);
-  const recovery = "✅ cart is back on 1 in staging and prod: #1 was reverted";
-  expect(it.chat().map(plain)).toEqual([`${recovery} · Revert by author2`]);
-  expect(it.slack.messages.map(({ texts }) => plain(texts.at(-1)!).split("\n")[0])).toContain(recovery);
+  expect(it.chat().map(plain)).toEqual(["✅ cart is back on 1 in staging and prod: #1 was reverted · Revert by author2"]);
+  const living = it.slack.messages.map(({ texts }) => plain(texts.at(-1)!).split("\n")[0]);
+  expect(living).toContain("✅ cart is back on 1 in prod: #1 was reverted");
   await it.pass(failsMs);
   expect(it.chat().map(plain)).toEqual([]);
 });
@@ -93,4 +94,16 @@ test("a change that leaves the version alone is called a change, when it fails, 
     expect.stringMatching(/^success: A change to cart \(version 1\) deployed to 2/),
   ]);
   await it.agreed();
+});
+
+test("a change of Helm values that leaves their tag alone is called a change", async () => {
+  await using it = await startWorld({ files: { ...apps("wiki"), ...chart("web", { dev: "1.0", test: "1.0", prod: "1.0" }) } });
+  await it.merge("Release", tags("web", { prod: "1.1" }), deploysMs);
+  await it.merge("Resize", tags("web", { prod: "1.1\nreplicas: 3" }), deploysMs);
+  expect([...(await it.toldTo(2)), ...it.headlines()]).toEqual([
+    "✅ A change to web is deployed to prod",
+    "success: A change to web is deployed to prod",
+    "✅ web 1.0 → 1.1 (set in values) is deployed to prod",
+    "✅ A change to web is deployed to prod",
+  ]);
 });

@@ -38,8 +38,8 @@ test("a change for staging that was held up keeps no failure in prod", async () 
   await it.merge("Repair", readable, deploysMs);
   for (const commit of [sha, headSha])
     expect((await it.stateOn(commit)).split(",").sort()).toEqual([
-      "success: No changes",
       "success: A change to wiki (version 1) is deployed to c1",
+      "success: No changes",
     ]);
 });
 

@@ -29,9 +29,9 @@ test.each(['app.name == "pay"', 'app.labels["team"] == "pay"', 'app.namespace ==
     await it.stage.restart();
     await it.merge("Drop", Object.fromEntries(["fleet", "main", "odd", "limits"].map((name) => [`apps/pay/${name}.yaml`, null])));
     expect(it.newPosts("/pay").map(({ text }) => String(text).replace(/(?<=^❌[^·]*) · .*?(?= · |$)/, ""))).toEqual([
-      "❌ pay 1 failed on c1 and c2 · Break by author1",
-      "✅ pay 1 is deployed to c1 and c2; the failure is over · Mend by author2",
-      "✅ pay 1 is deployed to c1 and c2 · Shared by author3",
+      "❌ A change to pay failed on c1 and c2 · Break by author1",
+      "✅ A change to pay (version 1) is deployed to c1 and c2; the failure is over · Mend by author2",
+      "✅ A change to pay (version 1) is deployed to c1 and c2 · Shared by author3",
       "❌ pay 1 is no longer healthy on 1 of 2 clusters (house)",
       "🗑️ pay is uninstalled from the clusters of house; the failure is over · Drop by author4",
     ]);
@@ -42,9 +42,9 @@ test("a template that chooses the channel by the app gives each team its part of
   await using it = await startOnCall(options, { routed: to("team-{{app.labels.team}}") });
   await it.merge("Shared", shared, 120_000);
   expect([it.chat("/team-shop"), it.chat("/team-pay"), it.chat()]).toEqual([
-    ["✅ cart 1 and checkout 1 are deployed to c1 and c2 · Shared by author1"],
-    ["✅ pay 1 is deployed to c1 and c2 · Shared by author1"],
-    ["✅ cart 1, checkout 1 and pay 1 are deployed to c1 and c2 · Shared by author1"],
+    ["✅ A change to cart and checkout is deployed to c1 and c2 · Shared by author1"],
+    ["✅ A change to pay (version 1) is deployed to c1 and c2 · Shared by author1"],
+    ["✅ A change to cart, checkout and pay is deployed to c1 and c2 · Shared by author1"],
   ]);
 });
 

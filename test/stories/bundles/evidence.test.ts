@@ -80,10 +80,14 @@ describe("a change that is merged while the GitRepo has no cluster", () => {
   });
 
   test("is not credited with another app if both have names of their own", async () => {
-    const names = { "apps/cart/fleet.yaml": "name: basket\n", "apps/pay/fleet.yaml": "name: till\n" };
-    await using it = await startShop({ files: { ...apps("cart", "pay"), ...names } });
-    const change = { "apps/pay/fleet.yaml": "name: till\ndefaultNamespace: pay\n" };
-    expect(await mergeWithoutClusters(it, change, deletePay(it))).toMatch(notConfirmed);
+    const names = { "apps/cart/fleet.yaml": "name: basket\n", "apps/wiki/fleet.yaml": "name: handbook\n" };
+    await using it = await startShop({ files: { ...apps("cart", "pay", "wiki"), ...names } });
+    const deleteWiki = async () => {
+      it.deleteBundle("wiki");
+      await it.pass();
+    };
+    const change = { ...release("wiki"), "apps/wiki/fleet.yaml": "name: handbook\ndefaultNamespace: wiki\n" };
+    expect(await mergeWithoutClusters(it, change, deleteWiki)).toMatch(notConfirmed);
   });
 });
 

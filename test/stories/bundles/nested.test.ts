@@ -29,7 +29,7 @@ test.each([
 ])("a parent whose %s change together with its child is named too, and otherwise not", async (_, change) => {
   await using it = await startWorld({ files: { ...remoteChart("apps/gateway"), ...routes("one"), ...beside }, gitRepos, stages });
   await it.merge("Take more traffic", { ...change, ...routes("two") }, deploysMs);
-  await expectEverywhere(it, "gateway (chart 1.0.0) and gateway-routes are deployed to staging and prod");
+  await expectEverywhere(it, "gateway and gateway-routes are deployed to staging and prod");
   await it.stage.restart();
   await it.merge("Add a path", routes("three"), deploysMs);
   await expectEverywhere(it, "gateway-routes is deployed to staging and prod");
@@ -45,5 +45,5 @@ test("a parent that only holds its children's values is not named, and adds no s
   const halls = { "apps/halls/fleet.yaml": "{}\n", ...remoteChart("apps/halls/mail"), ...remoteChart("apps/halls/wiki") };
   await using it = await startWorld({ files: { ...halls, ...values(1), ...beside }, gitRepos, stages });
   await it.merge("Run two of each", values(2), deploysMs);
-  await expectEverywhere(it, "halls-mail (chart 1.0.0) and halls-wiki (chart 1.0.0) are deployed to prod");
+  await expectEverywhere(it, "A change to halls-mail and halls-wiki is deployed to prod");
 });

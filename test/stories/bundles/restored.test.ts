@@ -32,5 +32,5 @@ test("a reverted change fails again if Fleet is rolled back to it", async () => 
   await using _ = it;
   it.stage.fleet.setRevision("house", first.sha);
   await it.pass();
-  expect((await it.toldTo(first.number))[0]).toMatch(/^❌ web.* failed/);
+  expect((await it.toldTo(first.number))[0]).toMatch(/^❌ A change to web failed/);
 });

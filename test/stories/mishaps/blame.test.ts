@@ -126,5 +126,5 @@ test("a revert that has changed nothing is not credited with another app, when a
   await it.merge("Revert", sound, deploysMs);
   await it.merge("Break again", broken, deploysMs);
   await it.merge("Mend, and raise pay", { ...sound, ...release("pay", 3) }, deploysMs);
-  expect((await it.toldTo(3))[0]).toMatch(/^✅ cart .*is deployed to dev and prod/);
+  expect((await it.toldTo(3))[0]).toMatch(/^✅ A change to cart .*is deployed to dev and prod/);
 });

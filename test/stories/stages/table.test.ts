@@ -56,13 +56,19 @@ describe.each([
     expect([it.headlines().filter((text) => !text.startsWith("✅")), it.newPosts("/pagerduty")]).toEqual([[], []]);
   });
 
-  test("a fix that fails too is told, although a change of dev follows it at once", async () => {
+  test("a fix that fails too is not blamed, also if a change of dev follows it at once", async () => {
     await using it = await startWorld({ files, hasLabels });
     await it.merge("Wrong", tags("web", { prod: "1.l" }), failsMs);
     it.headlines();
     await it.merge("Still wrong", tags("web", { prod: "2.l" }), 40_000);
     await it.merge("Dev", tags("web", { dev: "1.1" }), failsMs);
-    expect(it.newPosts("/slack").map((post) => post["text"])).toContainEqual(expect.stringMatching(/^❌ web .*Still wrong/));
+    expect(await it.toldTo(2)).toEqual([
+      expect.stringContaining("before this commit"),
+      expect.stringContaining("before this commit"),
+    ]);
+    // Without labels, the tag of only some clusters is not known, so nothing shows that the version is another.
+    const update = "❌ web 1.0 → 2.l (set in values) is still failing in prod · Wrong by author1";
+    expect(it.chat().filter((text) => text.startsWith("❌"))).toEqual(hasLabels ? [update] : []);
   });
 });
 

@@ -47,7 +47,7 @@ export interface ToldFailure extends Omit<Alert, "harm">, Extent {
   readonly harm?: Alert["harm"] | undefined;
   /** Identifies the content that fails; "" while Fleet has not shown it. */
   readonly stamp: string;
-  /** A hash of the versions that fail. Absent in a record of an earlier release. */
+  /** A hash of the versions that fail. Absent in a record of an earlier release, and once a fix has run on other clusters. */
   readonly versions?: string | undefined;
   /** A key that is equal for all apps that fail for the same reason. */
   readonly cause: string;

@@ -82,7 +82,7 @@ function clauseText(statement: Statement): string {
 
 /**
  * `cart 1.2 and pay 3.0`. A change that leaves the version alone is `A change to cart`, because "cart 1.1 failed" would name the
- * healthy release. Only a success adds the version that runs: `A change to cart (version 1.1)`.
+ * healthy release. Only the success of one app adds the version that runs: `A change to cart (version 1.1)`.
  */
 export function writeSubject({ prefix = "", apps, more, kind }: Pick<Statement, "prefix" | "apps" | "more" | "kind">) {
   const isOfChange = (app: NamedApp) => app.keepsVersion === true && (changeKinds.has(kind) || prefix !== "");
@@ -90,7 +90,8 @@ export function writeSubject({ prefix = "", apps, more, kind }: Pick<Statement, 
   const shown = apps.map((app) => {
     if (kind === "backOnVersion") return withoutVersion(app);
     if (!isOfChange(app)) return app;
-    return kind === "deployed" && app.version !== undefined ? { ...app, of: app.of ?? "version" } : withoutVersion(app);
+    const showsVersion = kind === "deployed" && apps.length + more === 1 && app.isSetInValues !== true;
+    return showsVersion ? { ...app, of: app.of ?? "version" } : withoutVersion(app);
   });
   const listed = start + enumerated(shown.map(appText), more);
   // An app's name keeps its small first letter.

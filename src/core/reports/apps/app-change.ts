@@ -138,7 +138,9 @@ function successOfApp(compared: ComparedApp, { endsAlert }: { endsAlert: boolean
   const event = (endsAlert || endsWarning) && !isNew && !isTakenBack ? "AppRecovered" : deployedEvent(pass);
   const change = explainRecovery(changeTo(event, compared, pass), compared, pass);
   const entries = pass.entriesOf(bundle.facts.name);
-  const ended = { underWay: undefined, warning: undefined, isReduced: undefined, ...(endsAlert && { failure: undefined }) };
+  // If the alert outlasts this success, its end is no return to a former version.
+  const failure = endsAlert ? undefined : told?.failure && { ...told.failure, versions: undefined };
+  const ended = { underWay: undefined, warning: undefined, isReduced: undefined, failure };
   const after = { ...change.after, ran: bundle.facts, landings: presentLandings(entries), ...ended };
   const left = entries.filter((it) => it.leftWith === pass.stream.apps?.rolledBackFrom);
   return { ...change, after, ...(event === "AppRolledBack" && { entries: left, changedBy: "" }) };

@@ -4,7 +4,7 @@ import { isSameValue } from "../../fleet/same-record.ts";
 import { withoutVersion } from "../../message/sentences/app-words.ts";
 import { bundlesWithFiles } from "../../pull-requests/bundle-folders.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
-import { type Ledger, hasLeft, isOpen, sharesBundle, withDetails, withEntries } from "../../pull-requests/ledger.ts";
+import { type Ledger, hasLeft, idOf, isOpen, sharesBundle, withDetails, withEntries } from "../../pull-requests/ledger.ts";
 import { unreadableBundlesOf, unwrittenBundlesOf } from "../../pull-requests/unwritten-bundles.ts";
 import { said } from "../../pull-requests/words.ts";
 import type { BundleChange, Changes } from "../../verdict/bundles/bundle-changes.ts";
@@ -106,12 +106,20 @@ function naming(entry: Entry, { bundles, before }: { bundles: readonly string[];
   // An app that a later change has removed has no cluster left that could name its stages.
   const isGone = bundles.length > 0 && bundles.every((it) => sources.rollout.targetBundles?.byName.has(it) !== true);
   const on = placed.on ?? (isGone ? entry.details.apps?.on : undefined);
-  const current = on === undefined ? placed : { ...placed, on };
+  const current = withFormerWording(on === undefined ? placed : { ...placed, on }, entry, before);
   const hasLaterVersion = word !== "changed" && (isEdited || isOvertaken(entry, sources));
   const apps = hasLaterVersion ? withOwnVersions(current, entry) : current;
   return isSameValue([apps, ownChanges], [entry.details.apps, entry.details.changes])
     ? entry
     : withDetails(entry, { apps, ...(ownChanges && { changes: ownChanges }) });
+}
+
+/** After an entry's first outcome, the rollout's changes may be those of later commits. They do not show whether it moved a version. */
+function withFormerWording(apps: NamedApps, entry: Entry, { entries }: Ledger): NamedApps {
+  const former = entries.find((it) => idOf(it) === idOf(entry) && it.state.word !== "open")?.details.apps;
+  const worded = ({ keepsVersion: _keepsVersion, ...app }: NamedApp): NamedApp =>
+    former?.listed.some((it) => it.bundle === app.bundle && it.keepsVersion) ? { ...app, keepsVersion: true } : app;
+  return former === undefined ? apps : { ...apps, listed: apps.listed.map(worded) };
 }
 
 function concernOf({ places, state: { word, jobError, wait }, details }: Entry): Concern {

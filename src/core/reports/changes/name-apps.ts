@@ -97,7 +97,15 @@ export function namedAppsOf({ bundles, count = bundles.length, ...named }: Named
   const { rollout, ledger } = sources;
   const ofBundle = versionsByBundle(sources);
   const versions = (facts?: BundleFacts) => (facts ? ofBundle(facts) : (versionsOf(sources) ?? []));
-  return namedApps({ rollout, apps: appsOn(rollout, ledger), bundles, count, ...named, versionsOf: versions });
+  return namedApps({
+    rollout,
+    apps: appsOn(rollout, ledger),
+    bundles,
+    count,
+    ...named,
+    versionsOf: versions,
+    formerTags: ledger.tags?.before,
+  });
 }
 
 /** Like `namedAppsOf`, with the places that the text concerns and the versions there. */
