@@ -148,7 +148,7 @@ function withoutIdleJobs(versions: readonly Version[], bundles: readonly TargetB
   return versions.filter((it) => it.kind !== "image" || !isOfJobs(it) || isMoved(it));
 }
 
-interface VersionHistory extends Pick<Naming, "formerTags"> {
+interface VersionHistory extends Pick<Naming, "formerTags" | "rollout"> {
   /** The app's bundles that were added or changed. */
   readonly moved: readonly BundleChange[];
 }
@@ -173,9 +173,13 @@ function withVersion(app: NamedApp, versions: readonly Version[], history: Versi
   return { ...app, ...shown, ...(before && { before }), ...(keepsVersion(chosen, history) && { keepsVersion: true }) };
 }
 
-/** A change may not list the tags of Helm values, so such a tag must also be known from before. */
-function keepsVersion({ kind, version, isSetInValues }: Version, { moved, formerTags = [] }: VersionHistory): boolean {
+/**
+ * A change may not list the tags of Helm values, so such a tag must also be known from before. After a further commit,
+ * `formerTags` can have the tags of a change that has not run.
+ */
+function keepsVersion({ kind, version, isSetInValues }: Version, { moved, formerTags = [], rollout }: VersionHistory): boolean {
   const hadTag = ({ name }: BundleChange) =>
+    rollout.targetBundles?.byName.get(name)?.changedBy === rollout.key.commit &&
     formerTags.some((it) => it.name === name && it.tags.some((tag) => tag.version === version));
   const movesVersion = (change: BundleChange) => change.images !== undefined || chartMove(change).length > 0;
   return moved.length > 0 && kind !== "pin" && !moved.some(movesVersion) && (isSetInValues !== true || moved.some(hadTag));

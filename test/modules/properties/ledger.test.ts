@@ -119,7 +119,8 @@ test("after each success, every word agrees with the values that run", () => {
         const hasTwin = history.slice(0, number).some((values) => keys.every((key) => values[key] === history[number]![key]));
         if (hasTwin && is !== undefined && walk.some((it) => it.place % history.length < number)) continue;
         const isTakenBack = was?.word !== "rolledBack" && bringsExactRevert(history, number, { from: Number(before.commit), at });
-        if (number > at) expect(is?.word ?? "rolledBack").toBe("rolledBack");
+        // A change that was already reverted is not rolled back as well.
+        if (number > at) expect(is?.word ?? "rolledBack").toBe(was?.word === "reverted" ? "reverted" : "rolledBack");
         else if (isLike(number)) expect(is?.word).toBe("deployed");
         else expectWordOfEdited(was, is, { isUndone: isLike(number - 1), isTakenBack, hasRun: ran.has(number) });
       }

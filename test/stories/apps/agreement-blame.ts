@@ -37,6 +37,7 @@ function* checkCited(truth: TrueApp, outputs: Outputs): Iterable<string> {
 function* checkBlamed(truth: TrueApp, outputs: Outputs): Iterable<string> {
   const { reported, mentions } = outputs;
   const failures = findFailures(truth, outputs);
+  if (outputs.hadHostOutage === true && failures.some((it) => it.data.pullRequests.length === 0)) return;
   for (const { number, comment, bundles } of reported.filter((it) => isSamePlace(it, truth))) {
     const isSole =
       bundles.includes(truth.bundle) &&

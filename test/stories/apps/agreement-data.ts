@@ -112,6 +112,8 @@ export interface Outputs {
   readonly events: readonly LoggedEvent[];
   /** The pull requests whose authors the chat can mention, and whether it has. Empty without a chat. */
   readonly mentions: readonly { readonly number: number; readonly isMentioned: boolean }[];
+  /** Set if the git host has been down. An event may then have been sent without its pull requests. */
+  readonly hadHostOutage?: boolean;
   /** The text of `status` without `-o wide`. */
   readonly statusText: string;
   readonly statusJson: { readonly apps: readonly { readonly name: string; readonly stages: readonly JsonStage[] }[] };

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { bundles } from "../bundles/estate.ts";
 import { app } from "../bundles/pod-estate.ts";
 import { everyCluster } from "../../support/workloads/downstream.ts";
+import { release, startShop } from "../mishaps/world.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
 import { apps, failsMs } from "./on-call.ts";
 
@@ -75,4 +76,19 @@ test("six apps that go down soon after one change mention its author in the chat
   expect(it.chat()).toEqual([expect.stringMatching(/^❌ c2: 6 apps are no longer healthy .* Rebuild by author1 <@U1>$/)]);
   expect(it.comment(1)).toContain("@author1 ❌");
   await it.agreed();
+});
+
+test("a Bundle that is deleted after its stage has returned behind a failed Job blames no change", async () => {
+  await using it = await startShop();
+  it.fleet.setClusterLabels("c1", {});
+  await it.pass(deploysMs);
+  await it.merge("Pay", release("pay", 3), deploysMs);
+  it.setChartFault("serverDown");
+  await it.merge("Cart", release("cart"), deploysMs);
+  it.fleet.setClusterLabels("c1", { stage: "dev" });
+  await it.pass(deploysMs);
+  it.chat();
+  it.deleteBundle("pay");
+  await it.pass();
+  expect(it.chat().filter((text) => text.includes(" dev"))).toEqual([expect.stringMatching(/^❌ pay failed in dev[^·]*$/)]);
 });

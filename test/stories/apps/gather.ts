@@ -29,10 +29,10 @@ export async function gather(estate: Estate, events: readonly object[] = loggedI
 }
 
 /** The chat of `startOnCall` has the ids U1 to U3 for the authors of the first three pull requests. */
-function mentionsIn({ posts, merges }: Estate & Partial<Pick<OnCall, "posts">>): Outputs["mentions"] {
-  const chat = JSON.stringify(posts?.filter((it) => it.path === "/slack") ?? []);
-  const known = posts === undefined ? [] : merges.slice(0, 3);
-  return known.map(({ number }, index) => ({ number, isMentioned: chat.includes(`<@U${index + 1}>`) }));
+function mentionsIn({ posts = [], merges }: Estate & Partial<Pick<OnCall, "posts">>): Outputs["mentions"] {
+  const chat = posts.filter((it) => it.path === "/slack");
+  const known = chat.length === 0 ? [] : merges.slice(0, 3);
+  return known.map(({ number }, index) => ({ number, isMentioned: JSON.stringify(chat).includes(`<@U${index + 1}>`) }));
 }
 
 function loggedIn({ stage }: Estate): readonly object[] {

@@ -12,12 +12,12 @@ test("a file that 150 apps share is one message, and if it breaks them, one aler
   await it.merge("Shared", inAll("limit: 2\n"), 300_000);
   expect(ofProd(it)).toEqual([
     expect.stringMatching(
-      /^✅ app000 1, app001 1, app002 1 and 147 more are deployed to prod · app000, app001, .*app111 and 38 more · Shared by author1$/,
+      /^✅ A change to app000, app001, app002 and 147 more is deployed to prod · app000, app001, .*app111 and 38 more · Shared by author1$/,
     ),
   ]);
   await it.merge("Break", inAll("kind: Nothing\n"), failsMs);
   expect(ofProd(it)).toEqual([
-    expect.stringMatching(/^❌ app000 1, .* and 147 more failed in prod · .* · Break by author2 <@U2>$/),
+    expect.stringMatching(/^❌ A change to app000, .* and 147 more failed in prod · .* · Break by author2 <@U2>$/),
   ]);
   await it.stage.restart();
   await it.merge("Mend", inAll("limit: 3\n"), 300_000);

@@ -116,7 +116,7 @@ export async function playApps(seed: number, playing: Playing<OnCall> & { readon
   const truths = names.flatMap(it.sharesOf).map((share): AppTruth => ({ ...share, states: [] }));
   const contents = new Map([[it.first, structuredClone(repository)]]);
   await watch(it, { truths, contents, pauseMs: 1_000 });
-  const agreement = async () => disagreements(await gather(it, eventsOf(it)));
+  const agreement = async () => disagreements({ ...(await gather(it, eventsOf(it))), hadHostOutage: outages.hostMs > 0 });
   const healths = following(truths);
   const judge = async () => [
     ...judgeApps({ truths, merges, events: eventsOf(it) }),

@@ -125,7 +125,7 @@ function* overclaimed(it: Case): Iterable<string> {
 function* miscalled({ verdictOf, number, apps, appsElsewhere, runs, ms }: Case): Iterable<string> {
   const [, own, instead] =
     /^✅ (.*?) (?:is|are|was|were) deployed to|^↪️ .*; (\w+ .*?) (?:is|are) deployed$/.exec(verdictOf(number)) ?? [];
-  const subjects = own ?? instead;
+  const subjects = (own ?? instead)?.replace(/^A change to /, "");
   for (const [app = "", ...words] of subjects?.split(/, | and /).map((it) => it.split(" ")) ?? []) {
     if (appsElsewhere?.includes(app)) continue;
     // The version of a sidecar is the last word too: "cart (redis 7.2 → 7.4)".

@@ -134,21 +134,6 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     finding: 'a change that runs is not green: #4 of cart has "failure: Not confirmed: 2f24e19 runs"',
     acts: noCluster,
   },
-  "blamed-in-a-stage-that-returned": {
-    async play() {
-      await using it = await startShop();
-      await setLabels(it, { c1: "" });
-      await it.merge("Pay", release("pay", 3), deploysMs);
-      await block(it);
-      await setLabels(it, { c1: "dev" });
-      it.deleteBundle("pay");
-      await it.pass();
-      return it.chat();
-    },
-    wrong: /❌ pay failed in dev .*by author2/,
-    finding: 'an author is blamed in the chat: {"text":"❌ pay failed in dev · c1: its Bundle was deleted',
-    acts: [...blocked, "c1 gets its label;", "the Bundle of pay is deleted;"],
-  },
   "uninstalled-for-a-cluster-that-left": {
     async play() {
       await using it = await startShop({ stages: { c1: "dev", c2: "prod", c3: "prod" } });

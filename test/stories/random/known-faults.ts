@@ -78,11 +78,6 @@ export const knownStoryFaults = {
     finding: /^a change that runs is not green: .* "failure: Not confirmed: /,
     appliesTo: hadNoCluster,
   },
-  "blamed-in-a-stage-that-returned": {
-    kind: "mishaps",
-    finding: /^an author is blamed in the chat: .*"❌ .* failed in .* its Bundle was deleted/,
-    appliesTo: (story) => whileBlocked(story).some((it) => /gets its label[^]* is deleted/.test(it)),
-  },
   "uninstalled-for-a-cluster-that-left": {
     kind: "mishaps",
     finding:

@@ -27,7 +27,7 @@ test("storm: a change that breaks five apps names them all, and a later failure 
     [
       "❌ cart 1.0.0, gateway 1.0.0, mailer 1.0.0 and 2 more failed in prod ⏎ Failed: cart, gateway, mailer, search, wiki ⏎ > search: Deployment.apps "search": spec.replicas: -1: must be greater than or equal to 0 (on prod1) ⏎ Rollout: ⏎ - changes \`cart\` ⏎ - changes \`gateway\` ⏎ - changes \`mailer\` ⏎ - changes \`search\` ⏎ - changes \`wiki\`",
       "🗑️ cart, gateway, mailer and 2 more were removed from prod ⏎ **What was wrong** ⏎ > search: Deployment.apps "search": spec.replicas: -1: must be greater than or equal to 0",
-      "❌ cart 1.0.0 failed in prod ⏎ > Deployment.apps "cart": spec.template.metadata.labels: \`selector\` does not match template \`labels\` • spec.selector: field is immutable (on prod1)",
+      "❌ A change to cart failed in prod ⏎ > Deployment.apps "cart": spec.template.metadata.labels: \`selector\` does not match template \`labels\` • spec.selector: field is immutable (on prod1)",
     ]
   `);
   expect(texts("mention #1")).toEqual([]);

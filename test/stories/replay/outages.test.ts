@@ -72,7 +72,7 @@ test("flap: the crash loop is told with the second crash, at second 172, and pag
       "1017 comment ❌ cart 1.1.0 failed in prod",
       "1348 comment ✅ cart 1.0.0 is deployed to prod",
       "1348 comment ↩️ This change of cart was reverted in prod by #3",
-      "1348 slack ✅ cart 1.1.0 → 1.0.0 is deployed to prod; the failure is over",
+      "1348 slack ✅ cart 1.1.0 → 1.0.0 is deployed to prod; the failure is over: #​1 was reverted",
       "1348 pagerduty resolve",
     ]
   `);

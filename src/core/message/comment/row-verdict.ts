@@ -104,7 +104,8 @@ function deployedInstead(row: CommentRow): string {
   const isKnown = (it: NamedApp) => it.isRemoved === true || (it.version ?? it.byStage) !== undefined;
   if (row.apps?.commit !== row.commit || !apps.every(isKnown))
     return `${commitText(row.commit)} ${verdictWords.deployed.verb?.one}`;
-  const said = { apps: apps.map(withoutFormerVersion), more, moreRemoved, places: [], isOnClusters: false };
+  const running = apps.map((it) => ({ ...withoutFormerVersion(it), keepsVersion: undefined }));
+  const said = { apps: running, more, moreRemoved, places: [], isOnClusters: false };
   return escapeMarkdown(statementText({ ...said, kind: "deployed" }));
 }
 

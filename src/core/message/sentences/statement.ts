@@ -86,7 +86,7 @@ function clauseText(statement: Statement): string {
  */
 export function writeSubject({ prefix = "", apps, more, kind }: Pick<Statement, "prefix" | "apps" | "more" | "kind">) {
   const isOfChange = (app: NamedApp) => app.keepsVersion === true && (changeKinds.has(kind) || prefix !== "");
-  const start = prefix || (more === 0 && apps.length > 0 && apps.every(isOfChange) ? "A change to " : "");
+  const start = prefix || (apps.length > 0 && apps.every(isOfChange) ? "A change to " : "");
   const shown = apps.map((app) => {
     if (kind === "backOnVersion") return withoutVersion(app);
     if (!isOfChange(app)) return app;
