@@ -115,7 +115,7 @@ function clusterAway(): readonly StoryStep[] {
         world.act((fleet) => fleet.setClusterAway("lisbon", 3_600_000));
         const { number, sha, headSha } = await world.mergeChange("Sell coffee", prices("{ tea: 2, coffee: 3 }"));
         return [
-          expectStatus(sha, "success", /^web\b.* deployed to .*\(2\/3 clusters\); offline: lisbon$/),
+          expectStatus(sha, "success", /^A change to web\b.* deployed to .*\(2\/3 clusters\); offline: lisbon$/),
           expectStatus(headSha, "success", /offline: lisbon/),
           expectComment(number, /offline: lisbon/),
           expectEvent("GitRepoReady", sha),

@@ -14,7 +14,7 @@ export const statusContext = `fleet/${demoNames.namespace}/${demoNames.gitRepo}`
 /** The text of a success that names exactly these apps, with or without their versions, in both stages. */
 export function deployed(...apps: readonly string[]): RegExp {
   return new RegExp(
-    `^${apps.map((it) => `${it}(?: [\\d.]+)?`).join("(?:, | and )")} (?:is |are )?deployed to staging and production`,
+    `^(?:A change to )?${apps.map((it) => `${it}(?: [\\d.]+| \\(version [\\d.]+\\))?`).join("(?:, | and )")} (?:is |are )?deployed to staging and production`,
   );
 }
 

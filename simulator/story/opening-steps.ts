@@ -97,7 +97,7 @@ function breakingChange(opened: Opened): readonly StoryStep[] {
         opened.last = sha;
         return [
           expectStatus(sha, "success", deployed("web 2.4.1")),
-          expectChat(/has stopped failing in staging and production/),
+          expectChat(/web is back on 2.4.1 in staging and production: #\W?\d+ was reverted/),
           expectEvent("GitRepoReady", sha),
         ];
       },

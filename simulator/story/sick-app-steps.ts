@@ -9,7 +9,7 @@ export const sickAppSteps = [
     title: "A pull request breaks search with a kind that no cluster knows, and nobody fixes it",
     act: async (world: DemoWorld) => {
       const { sha } = await world.mergeChange("Index the shop", { "search/index.yaml": "kind: Nothing\n" });
-      return [expectAppEvent("AppFailed", "search"), expectStatus(sha, "failure", /^search\b.* failed in /)];
+      return [expectAppEvent("AppFailed", "search"), expectStatus(sha, "failure", /\bsearch\b.* failed in /)];
     },
   },
   {
@@ -18,7 +18,7 @@ export const sickAppSteps = [
       const { number, sha, headSha } = await world.mergeChange("Greet visitors", { "web/greeting.yaml": "kind: ConfigMap\n" });
       return [
         ...[sha, headSha].map((it) => expectStatus(it, "success", deployed("web"))),
-        expectComment(number, /✅ web 2.4.1 is deployed/),
+        expectComment(number, /✅ A change to web \(version 2.4.1\) is deployed/),
       ];
     },
   },

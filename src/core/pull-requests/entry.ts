@@ -89,7 +89,7 @@ export interface Matching {
 
 /** What a comment or a status says about an entry, beyond its state. Invariant: no detail decides `state.word`. */
 export interface EntryDetails {
-  /** What happened to `Entry.bundles`, such as a new image tag. Only a comment's ledger has this. */
+  /** What happened to `Entry.bundles`, such as a new image tag. Only the ledgers of comments and of statuses by app have this. */
   readonly changes?: Changes | undefined;
   /** The names and versions of the entry's apps, as they were at its outcome. */
   readonly apps?: NamedApps | undefined;

@@ -90,12 +90,12 @@ describe("the page of demo, in a browser", () => {
     await press("Merge a pull request");
     await headIsDeployed();
     await shows("#pull", "Set the price of tea to 11");
-    await shows("#pull .comment", "✅ web 2.4.0 is deployed");
+    await shows("#pull .comment", "✅ A change to web (version 2.4.0) is deployed");
     await shows("#checks", "All checks have passed");
     await shows("#chat .message", /deployed to staging and production.*Set the price of tea to 11/s);
     await expect.poll(() => page.locator("#clusters .healthy").count()).toBe(3);
     expect(stage.world.clustersWith(head())).toBe(3);
-    expect(status()).toBe("success: web 2.4.0 is deployed to staging and production");
+    expect(status()).toBe("success: A change to web (version 2.4.0) is deployed to staging and production");
     expect(stage.takenOver.aborted).toBe(true);
   });
 
@@ -108,7 +108,7 @@ describe("the page of demo, in a browser", () => {
   test("`Break a bundle` shows a failure on all clusters; the same button fixes it", async () => {
     await press("Break a bundle");
     await shows("#git li.head", /failed/);
-    expect(status()).toMatch(/^failure: web 2.4.0 failed in .*no matches for kind/);
+    expect(status()).toMatch(/^failure: A change to web failed in .*no matches for kind/);
     await press("Fix the bundle");
     await headIsDeployed();
   });
@@ -176,7 +176,7 @@ describe("the page of demo, in a browser", () => {
     await press("Merge a pull request");
     await shows("#order", `A newer commit overtook ${older.slice(0, 7)}`);
     await flip("tokyo");
-    await expect.poll(() => status(older)).toMatch(/^success: Replaced by #\d+; web .*deployed to staging and production$/);
+    await expect.poll(() => status(older)).toMatch(/^success: Replaced by #\d+; .*web .*deployed to staging and production$/);
   });
 
   test("while GitHub is offline, pushes fail and the page says so; afterwards everything continues", async () => {

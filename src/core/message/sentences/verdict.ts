@@ -255,8 +255,8 @@ function wholeStatementOf(message: Message, said: AppVerdict & AppsInStage): str
   const isBack = (it: NamedApp) => message.event.endsWith("RolledBack") && it.before === undefined;
   const shown = apps.map((it) => {
     if (isBack(it)) return withoutVersion({ ...it, isRemoved: undefined });
-    // The version that runs again is not the one that failed.
-    if (kind === "recovered" && message.appNews?.restores !== undefined) return withoutVersion(it);
+    // If a commit has ended the failure, the version that runs now is not what failed.
+    if (kind === "recovered" && message.appNews?.reverted !== undefined && it.before === undefined) return withoutVersion(it);
     return isLaterTrouble(message) ? withoutFormerVersion(it) : it;
   });
   return statementText({

@@ -22,6 +22,7 @@ import type { Journal } from "../../delivery/stream/journal.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 import type { Pass } from "../pass.ts";
 import { unappliedCommits } from "./unapplied.ts";
+import { marksByApp } from "../../notification/rule.ts";
 import { followsBundles, numberPrefixOf } from "./pull-request-news.ts";
 import { changesOn } from "./on-cluster.ts";
 import { isWellOnOwnClusters, ownOkMs } from "../../pull-requests/own-clusters.ts";
@@ -48,7 +49,7 @@ export function judgeEntries(arrived: Ledger, following: Following): Ledger | nu
     rollout,
     stages: stagesOf(following),
     isOfApplication: sourceNameIn(following.stream.identity.subject) !== undefined,
-    describe: traitsOf(rule.config.type).keepsRow ? describe : undefined,
+    describe: traitsOf(rule.config.type).keepsRow || marksByApp(rule) ? describe : undefined,
   });
   const ran = withSuccesses(withTags(matched, rollout), moment, following);
   if (ran === null || rollout.phase === "ready") return ran;
