@@ -154,11 +154,13 @@ export function culpritsOf(ledger: Ledger, trouble: Trouble): readonly Entry[] {
   const isOfWhole = bundle === undefined && matched.length === present.length;
   const isSuspect = suspicion(isOfWhole ? ledger : { entries: matched, lastChange }, trouble);
   const suspects = matched.filter((it) => isSuspect(it) || (standingSinceMs === undefined && mayLoseItsFix(it, ledger)));
-  // A file outside all apps may be shared by them. But a change in the bundle's own folder is the more likely cause.
+  // An overwritten change is a suspect only if all are. One that was held up by another stays so when that is overwritten too.
+  const effective = suspects.filter((it) => !changesNoBundle(it));
   const changing = narrowed(
-    suspects.filter((it) => !changesNoBundle(it)),
+    narrowed(effective, (it) => !isOverwritten(it) || it.state.word !== "heldUp"),
     (it) => !isOverwritten(it),
   );
+  // A file outside all apps may be shared by them. But a change in the bundle's own folder is the more likely cause.
   const likeliestFirst = [changing.filter(isCertain), changing.filter((it) => it.place === "inside"), changing];
   return likeliestFirst.find((it) => it.length > 0) ?? suspects;
 }

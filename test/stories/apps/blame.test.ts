@@ -92,3 +92,30 @@ test("a Bundle that is deleted after its stage has returned behind a failed Job 
   await it.pass();
   expect(it.chat().filter((text) => text.includes(" dev"))).toEqual([expect.stringMatching(/^❌ pay failed in dev[^·]*$/)]);
 });
+
+test("a change that was overwritten in its poll is not blamed later, when the culprit is overwritten too", async () => {
+  await using it = await startStory({ files: apps("cart", "pay") });
+  await it.merge("Two", release("cart", 2), 0);
+  await it.merge("Typo", bundles({ "apps/cart": "acme/cart:3.l" }), failsMs);
+  await it.merge("Another typo", bundles({ "apps/cart": "acme/cart:4.l" }), failsMs);
+  expect(it.comment(1)).not.toMatch(/❌|@author1/);
+  await it.agreed();
+});
+
+test("a failure whose deadline passes while Fleet applies the next commit cites its change", async () => {
+  const start = async () => {
+    const it = await startStory({ files: apps("cart", "pay") });
+    await it.merge("Typo", typo, 0);
+    return it;
+  };
+  await using measured = await start();
+  const mergedMs = measured.now();
+  await measured.pass(failsMs);
+  const deadlineMs = measured.alerts[0]!.openedMs - mergedMs;
+  for (const earlierMs of [5_000, 10_000, 15_000, 20_000]) {
+    await using it = await start();
+    await it.pass(deadlineMs - earlierMs);
+    await it.merge("Pay", release("pay"), failsMs);
+    expect(it.chat()).toContainEqual(expect.stringMatching(/^❌ cart .* · Typo by author1 <@U1>$/));
+  }
+});

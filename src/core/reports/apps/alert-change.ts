@@ -124,8 +124,12 @@ export function failureOf(compared: ComparedApp, { health, due }: { health: Fail
   const wasReported = told?.failure?.harm === due.harm && told.failure.isUnreported !== true;
   const isStillFailing = wasReported && isAgain && !isCausedByLastChange(bundle, health);
   const changes = pass.entriesOf(bundle.facts.name);
+  // The ledger blames nobody while Fleet applies a further commit, which takes seconds.
+  const awaitsBlame =
+    health.during === "anotherCommit" && pass.rollout.failure === null && changes.some((it) => it.state.word === "open");
   return {
     ...change,
+    timing: awaitsBlame ? "early" : "due",
     after: { ...change.after, failure, underWay: undefined, warning: undefined, isReduced: undefined },
     // A person's edit is no change's fault.
     entries: isLater && verdict.failure?.isOnlyModified === true ? [] : findCulprits(changes, bundle),
