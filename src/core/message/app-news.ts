@@ -57,13 +57,14 @@ export interface AppNews {
   readonly remark?: string | undefined;
 }
 
-/** The explanation for the recovery of several apps together. It claims a former version only if that is true of each. */
-export function joinRecoveries(each: readonly Partial<AppNews>[]): Pick<AppNews, "reverted" | "restores"> {
-  if (each.every((it) => it.reverted === undefined)) return {};
+/** What can be said of several apps together: they are still failing, or back on a former version, only if each is. */
+export function joinDetails(each: readonly Partial<AppNews>[]): Pick<AppNews, "isStillFailing" | "reverted" | "restores"> {
+  const reverted = [...new Set(each.flatMap((it) => it.reverted ?? []))].slice(-limits.pullRequestsMax);
   const restores = each.every((it) => it.restores === "version") ? "version" : "content";
   return {
-    reverted: [...new Set(each.flatMap((it) => it.reverted ?? []))].slice(-limits.pullRequestsMax),
-    restores: each.some((it) => it.restores !== undefined) ? restores : undefined,
+    ...(each.some((it) => it.isStillFailing) && { isStillFailing: each.every((it) => it.isStillFailing) || undefined }),
+    ...(each.some((it) => it.reverted) && { reverted }),
+    ...(each.some((it) => it.restores) && { restores }),
   };
 }
 

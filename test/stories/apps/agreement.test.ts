@@ -163,6 +163,6 @@ test("a fix that fails too is told, although another app's commit comes before i
   await it.merge("Fix", bundles({ "apps/mail": "acme/mail:3.l" }));
   await it.merge("Cart", bundles({ "apps/cart": "acme/cart:2" }), failsMs);
   await it.agreed();
-  expect(it.chat()).toContainEqual(expect.stringMatching(/^❌ mail 1 → 3\.l is still failing on c1 and c2 · Typo by author1$/));
+  expect(it.chat()).toContainEqual(expect.stringMatching(/^❌ mail 1 → 3\.l is still failing on c1 and c2$/));
   expect(it.alerts).toHaveLength(1);
 });

@@ -3,6 +3,7 @@ import { bundles } from "../bundles/estate.ts";
 import { app } from "../bundles/pod-estate.ts";
 import { everyCluster } from "../../support/workloads/downstream.ts";
 import { release, startShop } from "../mishaps/world.ts";
+import { chart, startWorld, tags } from "../stages/world.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
 import { apps, failsMs } from "./on-call.ts";
 
@@ -29,14 +30,14 @@ test.each(layouts)("%s: a harmless change to an app that already fails is no mes
   await it.agreed();
 });
 
-test.each(layouts)("%s: a new version with the old error is still failing, and mentions nobody", async (_, files) => {
+test.each(layouts)("%s: a new version with the old error is still failing, and cites nobody", async (_, files) => {
   await using it = await startStory({ files, gitRepos });
   await it.merge("Typo", typo, failsMs);
   it.chat();
   await it.stage.restart();
   await it.merge("Another typo", bundles({ "apps/cart": "acme/cart:3.l" }), failsMs);
   expect(it.headline(2)).toMatch(/^⚠️ cart 3.l has been failing .* before this commit/);
-  expect(it.chat()).toEqual(["❌ cart 1 → 3.l is still failing on c1 and c2 · Typo by author1"]);
+  expect(it.chat()).toEqual(["❌ cart 1 → 3.l is still failing on c1 and c2"]);
   await it.agreed();
 });
 
@@ -118,4 +119,16 @@ test("a failure whose deadline passes while Fleet applies the next commit cites 
     await it.merge("Pay", release("pay"), failsMs);
     expect(it.chat()).toContainEqual(expect.stringMatching(/^❌ cart .* · Typo by author1 <@U1>$/));
   }
+});
+
+test("a change that breaks one stage while another is still failing is cited and mentioned", async () => {
+  const stages = { dev: "1.0", test: "1.0", prod: "1.0" };
+  const perCluster = ["c1", "c2", "c3"].map((cluster) => ({ name: `house-${cluster}`, paths: ["apps"], cluster }));
+  await using it = await startWorld({ files: { ...apps("wiki"), ...chart("web", stages) }, gitRepos: perCluster });
+  await it.merge("Typo", tags("web", { dev: "2.l" }), failsMs);
+  it.chat();
+  await it.merge("Another typo", tags("web", { dev: "3.l", prod: "3.l" }), failsMs);
+  const chat = it.chat().join("\n");
+  expect(chat).toMatch(/ failed in .*prod.* · Another typo by author2 <@U2>$/m);
+  expect(chat).not.toContain("author1");
 });

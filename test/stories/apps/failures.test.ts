@@ -66,7 +66,7 @@ test("a fix that fails too is told under the open alert", async () => {
   await it.merge("Wrong", image("pay", "acme/pay:2.l"), failsMs);
   it.chat();
   await it.merge("Still wrong", image("pay", "acme/pay:3.l"), failsMs);
-  expect(it.chat()).toContain("❌ pay 1 → 3.l is still failing in prod · Wrong by author1");
+  expect(it.chat()).toContain("❌ pay 1 → 3.l is still failing in prod");
   expect(it.alerts).toHaveLength(2);
 });
 

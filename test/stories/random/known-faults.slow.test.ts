@@ -48,6 +48,19 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
       'cause: house-apps-wiki on c1: the status says "Held up by #4, which failed in the same rollout", but the app is refused',
     acts: ["#4 wrongTag wiki; 0 ms", "#6 refuse wiki; 0 ms"],
   },
+  "blamed-after-a-hand-edit": {
+    async play() {
+      await using it = await startStory({ files: apps("cart"), gitRepos: [{ name: "cart", paths: ["apps"] }] });
+      await it.merge("Two", release("cart"), deploysMs);
+      await it.merge("Readme", { "README.md": "Hello\n" }, 5_000);
+      it.setWhole("cart", "c2", false);
+      await it.pass(failsMs);
+      return [it.comment(1)];
+    },
+    wrong: /@author1 ❌ cart 2 failed/,
+    finding: "blame: cart-apps-cart: the event lacks #4, whose comment says that it failed",
+    acts: ["a GitRepo for each app", "#4 bump cart;", "#5 staging wiki; 1735 ms; ; 5000 ms", "edit cart on c4;"],
+  },
   "unconfirmed-beside-an-equal-line": {
     async play() {
       const settings = (cache: boolean, limit: number, ingress: boolean) => ({

@@ -38,6 +38,13 @@ export const knownStoryFaults = {
     finding: /^cause: [\w-]+-apps-([\w-]+) .* "Held up by #(\d+), which failed in the same rollout", but the app is refused$/,
     appliesTo: (story, [app, number]) => new RegExp(`#${number} wrongTag ${app};(?:(?!\\nrest)[^])* refuse ${app};`).test(story),
   },
+  "blamed-after-a-hand-edit": {
+    kind: "apps",
+    finding: /^blame: [\w-]+-apps-([\w-]+): the event lacks #(\d+), whose comment says that it failed$/,
+    appliesTo: (story, [app, number]) =>
+      story.startsWith("a GitRepo for each app") &&
+      new RegExp(`^#${number} \\w+ ${app};[^]*^#\\d+ .* 5000 ms\\nedit ${app} on `, "m").test(story),
+  },
   "unconfirmed-beside-an-equal-line": {
     kind: "bundles",
     finding: /^(#\d+) "⚠️ Not confirmed": (?:false red: it runs|status does not say that it runs)/,
@@ -81,7 +88,7 @@ export const knownStoryFaults = {
   "uninstalled-for-a-cluster-that-left": {
     kind: "mishaps",
     finding:
-      /^an author is blamed in the chat: .*"🗑️ (\w+) is uninstalled(?: from [c\d, and]+)?(?:; the failure is over)? · Raise /,
+      /^an author is blamed in the chat: .*"🗑️ (\w+) is uninstalled(?: from (?:[c\d, and]+|the clusters of [\w-]+))?(?:; the failure is over)? · Raise /,
     appliesTo: (story, [app]) =>
       (story.startsWith("a GitRepo for each app") ? [story] : whileBlocked(story)).some((it) => it.includes("loses its label")) &&
       story.includes(`the Bundle of ${app} is deleted`),

@@ -67,7 +67,7 @@ describe.each([
       expect.stringContaining("before this commit"),
     ]);
     // Without labels, the tag of only some clusters is not known, so nothing shows that the version is another.
-    const update = "❌ web 1.0 → 2.l (set in values) is still failing in prod · Wrong by author1";
+    const update = "❌ web 1.0 → 2.l (set in values) is still failing in prod";
     expect(it.chat().filter((text) => text.startsWith("❌"))).toEqual(hasLabels ? [update] : []);
   });
 });

@@ -44,7 +44,13 @@ test("a change that leaves the version alone has no version", () => {
 test("a first rollout has nothing before it, and a commit that has run is not pending", () => {
   const history = sampleFailedChange();
   expect(pendingIn({ ...history, running: undefined })).toEqual({ version: versions.version });
-  expect(pendingIn({ ...history, current: { ...history.current, state: "degraded" } })).toBeUndefined();
+  const current = { ...history.current, state: "degraded", versions: history.running?.versions } as const;
+  expect(pendingIn({ ...history, current })).toBeUndefined();
+});
+
+test("a version that has not run is pending, also if the app was degraded before", () => {
+  const history = sampleFailedChange();
+  expect(pendingIn({ ...history, current: { ...history.current, state: "degraded" } })).toEqual(versions);
 });
 
 test("each cluster has its own answer", () => {

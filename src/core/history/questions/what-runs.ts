@@ -1,5 +1,6 @@
 import { type AppVersion, appVersionOf } from "../../app/version.ts";
 import { objectNameOf } from "../../fleet/helm-op.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
 import { appVersionText } from "../recognised.ts";
 import type { CurrentState, RunningCommit } from "../rollout-history.ts";
 import type { Stage } from "./apps.ts";
@@ -21,7 +22,9 @@ const pendingStates: ReadonlySet<CurrentState> = new Set(["deploying", "waiting"
 export function findWhatRuns(appName: string, stage: Stage): { runs: RunningCommit | undefined; pending?: PendingChange } {
   const { current, running } = stage.history;
   const runs = stage.onCluster === undefined ? running : stage.onCluster.runs;
-  if (!pendingStates.has(current.state) || runs?.commit === current.commit) return { runs };
+  // An app stays "degraded" if a change comes behind a failed Job, and then fails too.
+  const hasNotRun = current.state === "degraded" && !isSameValue(current.versions, running?.versions);
+  if (!(pendingStates.has(current.state) || hasNotRun) || runs?.commit === current.commit) return { runs };
   const [deployed, version] = [runs, current].map(
     (it) => it && appVersionOf(objectNameOf(appName), withOwnVersions(it, stage).versions),
   );

@@ -1,7 +1,7 @@
 import { isSameValue } from "../../fleet/same-record.ts";
 import { repositoryKeyOf } from "../../git/parse-repository.ts";
 import { limits } from "../../limits.ts";
-import { type AppNews, joinRecoveries, listedAppsMax } from "../app-news.ts";
+import { type AppNews, joinDetails, listedAppsMax } from "../app-news.ts";
 import { errorForm } from "../errors/error-form.ts";
 import { errorLine } from "../errors/error-text.ts";
 import { messageIdOf } from "../message-id.ts";
@@ -42,7 +42,7 @@ export function joinedMessage(parts: readonly Message[]): Message {
       ofRepository.flatMap((it) => it.appNews?.pushes ?? []),
       (it) => it.commit,
     ),
-    ...joinRecoveries(news),
+    ...joinDetails(news),
     remark: new Set(news.map((it) => it.remark)).size === 1 ? first.appNews.remark : undefined,
   };
   return {

@@ -123,20 +123,31 @@ export function failureOf(compared: ComparedApp, { health, due }: { health: Fail
   const isLater = !isNew && !isAgain;
   const wasReported = told?.failure?.harm === due.harm && told.failure.isUnreported !== true;
   const isStillFailing = wasReported && isAgain && !isCausedByLastChange(bundle, health);
-  const changes = pass.entriesOf(bundle.facts.name);
-  // The ledger blames nobody while Fleet applies a further commit, which takes seconds.
-  const awaitsBlame =
-    health.during === "anotherCommit" && pass.rollout.failure === null && changes.some((it) => it.state.word === "open");
   return {
     ...change,
-    timing: awaitsBlame ? "early" : "due",
+    ...(!isStillFailing && citeCulprits(change, { bundle, health, isLater }, pass)),
     after: { ...change.after, failure, underWay: undefined, warning: undefined, isReduced: undefined },
-    // A person's edit is no change's fault.
-    entries: isLater && verdict.failure?.isOnlyModified === true ? [] : findCulprits(changes, bundle),
-    // Fleet's commit stands in only for changes that the git host has not listed.
-    changedBy: isStillFailing || changes.some((it) => it.commit === change.changedBy) ? "" : change.changedBy,
     verdict,
     details: { ...(isLater && { isLater }), ...(isStillFailing && { isStillFailing }) },
+  };
+}
+
+/** Narrows a failure's changes to those that the ledger blames. */
+function citeCulprits(
+  { changedBy }: AppChange,
+  { bundle, health, isLater }: { bundle: TargetBundle; health: Failed; isLater: boolean },
+  { entriesOf, rollout }: AppPass,
+): Pick<AppChange, "entries" | "changedBy" | "timing"> {
+  const changes = entriesOf(bundle.facts.name);
+  // The ledger blames nobody while Fleet applies a further commit, which takes seconds.
+  const awaitsBlame =
+    health.during === "anotherCommit" && rollout.failure === null && changes.some((it) => it.state.word === "open");
+  return {
+    // A person's edit is no change's fault.
+    entries: isLater && health.verdict.failure?.isOnlyModified === true ? [] : findCulprits(changes, bundle),
+    // Fleet's commit stands in only for changes that the git host has not listed.
+    changedBy: changes.some((it) => it.commit === changedBy) ? "" : changedBy,
+    timing: awaitsBlame ? "early" : "due",
   };
 }
 

@@ -3,7 +3,7 @@ import { vacatedSite } from "../changes/place-apps.ts";
 import { pushersAmong } from "../changes/pushers.ts";
 import { withoutWait } from "../commits/decide-in-time.ts";
 import { limits } from "../../limits.ts";
-import { type AppNews, joinRecoveries, listedAppsMax } from "../../message/app-news.ts";
+import { type AppNews, joinDetails, listedAppsMax } from "../../message/app-news.ts";
 import { reportedText } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
@@ -38,7 +38,9 @@ export function appMessage(changes: readonly AppChange[], { base, pass, rule }: 
   const identities = apps
     .slice(0, listedAppsMax)
     .map((identity, index) => (index === 0 ? identity : { ...identity, labels: undefined }));
-  const { pullRequests, pushes } = pass === undefined ? { pullRequests: [], pushes: [] } : landingsOf(changes, pass);
+  // The change of an app that is still failing is not at fault, and the culprit was cited when the failure began.
+  const cited = changes.filter((it) => it.details?.isStillFailing !== true);
+  const { pullRequests, pushes } = pass === undefined ? { pullRequests: [], pushes: [] } : landingsOf(cited, pass);
   const shown = pass === undefined || first.event === "AppRemoved" ? undefined : shownRollout(changes, pass);
   const harm = harmIn(first);
   const own = pushes.find((it) => it.commit === base.commit);
@@ -60,13 +62,12 @@ export function appMessage(changes: readonly AppChange[], { base, pass, rule }: 
       ...(harm && { harm }),
       ...caveatOf(changes),
       ...first.details,
-      ...joinRecoveries(changes.map((it) => it.details ?? {})),
+      ...joinDetails(changes.map((it) => it.details ?? {})),
     },
     pullRequests,
-    ...(pass && pushersAmong(entriesIn(changes), rule, pass.knowledge)),
+    ...(pass && pushersAmong(entriesIn(cited), rule, pass.knowledge)),
     ...(own && { commitText: { author: own.author, firstLine: own.firstLine } }),
-    // The culprits of a failure that only goes on were mentioned when it began.
-    listsCulprits: first.event === "AppFailed" && changes.some((it) => it.details?.isStillFailing !== true),
+    listsCulprits: first.event === "AppFailed",
   };
   const staged = withStages(rule, message, distinctStages(changes.flatMap((it) => stagesOfRecord(it.after, rule))));
   return shown?.apps === undefined ? withStagesNamed(staged, pass) : staged;
