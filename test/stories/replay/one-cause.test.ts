@@ -28,7 +28,7 @@ describe("many: six apps, each with its GitRepo", () => {
         "❌ Fleet cannot read acme/many, and sees no new commits · Check the GitRepo's address and Secret, and the server. authentication required: Failed to authenticate user · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki",
         "▶️ Fleet reads acme/many again",
         "✅ many-pay (pay 1.2.0 → 1.3.0) is deployed to dev and prod · Pay 1.3.0",
-        "❌ many-cart, many-gateway, many-mailer and 3 more failed in dev and prod · many-cart: Deployment.apps "cart": spec.selector: field is immutable (on dev1, prod1) · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki · Label all workloads with their team",
+        "❌ A change to many-cart, many-gateway, many-mailer and 3 more failed in dev and prod · many-cart: Deployment.apps "cart": spec.selector: field is immutable (on dev1, prod1) · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki · Label all workloads with their team",
         "✅ many-cart, many-gateway, many-mailer and 3 more have stopped failing in dev and prod: #​4 was reverted · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki · Revert "Merge pull request 'Label all workloads with their team' (#​4) from label-all-workloads-with…",
       ]
     `);
