@@ -109,10 +109,11 @@ function wrongMarks(
     const status = shown.get(headSha);
     // A pull request's head that was itself deployed or wanted (by a tag or a pin) shows its own outcome, not the merge's.
     if (status === undefined || headSha === commit || world.wanted.ever(name).includes(headSha)) return [];
-    const isRolledBack = status.description.startsWith("Rolled back to ");
+    const isRolledBack =
+      status.description.startsWith("Rolled back to ") || staysReverted(status.description, { repository, sha, commit });
     const isInDoubt = status.description.startsWith("Not confirmed") && hasLostApp(repository, sha, commit);
     const isReverted = status.description.startsWith("Reverted by ") && !repository.lines.isWholeIn(sha, commit);
-    const says = status.state === "success" || isInDoubt || isReverted ? "deployed" : isRolledBack ? "rolledBack" : "other";
+    const says = isRolledBack ? "rolledBack" : status.state === "success" || isInDoubt || isReverted ? "deployed" : "other";
     return isRight({ relation: repository.relation(sha, commit), says }) ? [] : [text(status)];
   });
   return [...others.map(text), ...heads];
@@ -133,6 +134,17 @@ function isDenied(
   return relation === "behind" && state === "success" && !wasLeft(world, gitRepo, sha);
 }
 
+/** True if the text says "Reverted" of a change that a later commit does revert, while Fleet runs a commit from before both. */
+function staysReverted(
+  text: string,
+  { repository, sha, commit }: { repository: RepositoryTruth; sha: string; commit: string },
+): boolean {
+  const reverts = (it: string) => repository.relation(sha, it) === "ahead" && !repository.lines.isWholeIn(sha, it);
+  return (
+    text.includes("Reverted by ") && repository.relation(sha, commit) === "behind" && [...repository.commits.keys()].some(reverts)
+  );
+}
+
 function wrongRows(world: ObservedWorld): string[] {
   const comments = new Map(world.gitHub.comments().map((it) => [`${it.repository} ${it.number}`, it.bodies.join("\n")]));
   if (comments.size === 0 || !world.notification.forms.now("pr").isThere) return [];
@@ -141,11 +153,8 @@ function wrongRows(world: ObservedWorld): string[] {
       const { name, repository } = gitRepo;
       const [state] = statesOf(comments.get(`${repository.name} ${number}`) ?? "", name);
       if (state === undefined) return [];
-      const says = isDeployedRow(state, { repository, sha, commit })
-        ? "deployed"
-        : state.includes("Rolled back to ")
-          ? "rolledBack"
-          : "other";
+      const isRolledBack = state.includes("Rolled back to ") || staysReverted(state, { repository, sha, commit });
+      const says = isRolledBack ? "rolledBack" : isDeployedRow(state, { repository, sha, commit }) ? "deployed" : "other";
       if (isRight({ relation: repository.relation(sha, commit), says })) return [];
       return [`#${number} says "${state}" of ${name} while ${commit} runs`];
     }),

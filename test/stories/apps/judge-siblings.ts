@@ -95,6 +95,12 @@ function* judgeTroubles(app: string, happenings: readonly Happening[]): Iterable
   }
 }
 
+/** A failure that gets worse opens a further alert, and its earlier alerts stay open until it ends. */
+function escalates(key: string, earlier: string): boolean {
+  const [[base, level = 0], [earlierBase, earlierLevel = 0]] = [key.split("+worse"), earlier.split("+worse")];
+  return base === earlierBase && Number(level) > Number(earlierLevel);
+}
+
 class Pager {
   readonly #open = new Set<string>();
   /** The key of each trouble's last trigger. */
@@ -133,7 +139,8 @@ class Pager {
       if (!this.#open.has(key)) yield `no alert: ${trouble}`;
       else if (!this.#atLastRest.includes(trouble) && !this.#called.has(key)) yield `nobody was called: ${trouble}, under ${key}`;
     }
-    for (const key of this.#open) if (![...this.#keys.values()].includes(key)) yield `an alert is left open: ${key}`;
+    const isInUse = (key: string) => [...this.#keys.values()].some((it) => it === key || escalates(it, key));
+    for (const key of this.#open) if (!isInUse(key)) yield `an alert is left open: ${key}`;
     this.#atLastRest = troubles;
     this.#repaired.clear();
     this.#called.clear();

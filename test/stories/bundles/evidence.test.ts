@@ -5,6 +5,7 @@ import { withOutages } from "../apps/faults.ts";
 import { apps, failsMs } from "../apps/on-call.ts";
 import { playApps } from "../apps/play-apps.ts";
 import { release, type Shop, startShop } from "../mishaps/world.ts";
+import { bundles } from "./estate.ts";
 import { undividedAndAlone } from "../random/fleet.ts";
 
 // Only a bundle with evidence of a change can give that change a success.
@@ -109,3 +110,15 @@ describe("a change for staging whose commit was replaced while the git host was 
     expect((await playApps(7_100_094, { fleet })).findings).toEqual([]);
   }, 60_000);
 });
+
+test.each([{ scope: "apps" }, {}])(
+  "a wrong tag gets no success if another GitRepo's commit comes before its fix: %j",
+  async (status) => {
+    const gitRepos = ["cart", "wiki"].map((name) => ({ name, paths: [`apps/${name}`] }));
+    await using it = await startStory({ files: apps("cart", "wiki"), gitRepos, status });
+    const { sha } = await it.merge("Typo", bundles({ "apps/cart": "acme/cart:2.l" }), 50_000);
+    await it.merge("Wiki", release("wiki"), 200_000);
+    await it.merge("Fix", release("cart"), failsMs);
+    expect(await it.stateOn(sha)).toBe("failure: Failed, and replaced by #3");
+  },
+);

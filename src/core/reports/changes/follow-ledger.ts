@@ -117,7 +117,10 @@ function movedTo(turn: SeenCommit, ledger: Ledger, following: Following): Ledger
 function isSkippedForNow(turn: SeenCommit, ledger: Ledger, following: Following): boolean {
   const { rule, rollout } = following;
   // A change that waits for its own bundles must not wait for other bundles, only because a commit without changes came.
-  const mayHaveNews = followsBundles(rule) && hasShownAll(rollout) && ledger.entries.some((it) => it.state.word === "open");
+  const open = ledger.entries.filter((it) => it.state.word === "open");
+  // Nor may it miss a sign of its failure, or it would turn green when it is corrected.
+  const showsTrouble = () => [...(rollout.targetBundles?.byName.values() ?? [])].some((it) => it.trouble !== undefined);
+  const mayHaveNews = open.length > 0 && ((followsBundles(rule) && hasShownAll(rollout)) || showsTrouble());
   return rule.unchanged === "skip" && turn.change !== "some" && !mayHaveNews && !isJobSlow(following);
 }
 
