@@ -22,7 +22,7 @@ test("a file that 150 apps share is one message, and if it breaks them, one aler
   await it.stage.restart();
   await it.merge("Mend", inAll("limit: 3\n"), 300_000);
   expect(ofProd(it)).toEqual([
-    expect.stringMatching(/ 147 more are deployed to prod; the failure is over · .* · Mend by author3$/),
+    expect.stringMatching(/ 147 more is deployed to prod; the failure is over · .* · Mend by author3$/),
   ]);
   expect([it.alerts.length, it.openAlerts()]).toEqual([2, []]);
 });
