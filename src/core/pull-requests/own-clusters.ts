@@ -39,7 +39,8 @@ export function ownSettleTimesMs(entries: readonly Entry[], { byName }: TargetBu
 export function hasLostItsClusters(entry: Entry, { byName }: TargetBundles): boolean {
   const isLost = (bundle: TargetBundle | undefined) => bundle?.isUntargeted === true && ownClusters(entry, bundle).length === 0;
   if (!isOpen(entry.state) || entry.impact !== "own") return false;
-  const isGone = entry.state.wasDeployed === true && entry.content === "whole" && bundlesOf(entry)?.some((it) => !byName.has(it));
+  const isMissing = (name: string) => !byName.has(name) && entry.details.changes?.removed.some((it) => it.name === name) !== true;
+  const isGone = entry.state.wasDeployed === true && entry.content === "whole" && bundlesOf(entry)?.some(isMissing);
   return isGone === true || (bundlesOf(entry) ?? [...byName.keys()]).some((it) => isLost(byName.get(it)));
 }
 

@@ -5,7 +5,7 @@ import { withOutages } from "../apps/faults.ts";
 import { apps, failsMs } from "../apps/on-call.ts";
 import { playApps } from "../apps/play-apps.ts";
 import { release, type Shop, startShop } from "../mishaps/world.ts";
-import { bundles } from "./estate.ts";
+import { bundles, withoutBundle } from "./estate.ts";
 import { undividedAndAlone } from "../random/fleet.ts";
 
 // Only a bundle with evidence of a change can give that change a success.
@@ -122,3 +122,14 @@ test.each([{ scope: "apps" }, {}])(
     expect(await it.stateOn(sha)).toBe("failure: Failed, and replaced by #3");
   },
 );
+
+test("a change that has removed an app is deployed again when its other app recovers", async () => {
+  await using it = await startStory({ files: apps("cart", "pay", "wiki") });
+  await it.merge("Raise and remove", { ...release("cart"), ...withoutBundle("apps/wiki") }, deploysMs);
+  const deployed = await it.toldTo(1);
+  it.setHealthy("cart", "c2", false);
+  await it.pass();
+  it.setHealthy("cart", "c2", true);
+  await it.pass();
+  expect(await it.toldTo(1)).toEqual(deployed);
+});
