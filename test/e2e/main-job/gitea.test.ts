@@ -240,7 +240,7 @@ test("each report came once, and in order", async () => {
     "GitRepoReady rebase ahead #3",
     "GitRepoFailed broken ahead #4",
     "GitRepoReady revert ahead #5",
-    "GitRepoRolledBack revert rolledBack #3 #4 #5",
+    "GitRepoRolledBack revert rolledBack #3 #5",
     "GitRepoReady revert ahead #3 #5",
     "GitRepoReady forced diverged",
     "GitRepoReady killed ahead #6",

@@ -252,7 +252,9 @@ describe("accessibility of the demo's page", () => {
 
   test("the keyboard reaches every button in the order of the page, and shows where it is", async () => {
     await page.setViewportSize({ width: 1_280, height: 900 });
-    const stops = await tabThrough(page, 13);
+    // The comment and the chat link to the board, as often as they have messages.
+    const boardLinks = new Set(["fleet-default/shop", "See it on the board"]);
+    const stops = (await tabThrough(page, 20)).filter(({ name }) => !boardLinks.has(name)).slice(0, 13);
     expect(stops.map(({ name }) => name)).toEqual([
       "To the buttons",
       "Open the board",

@@ -91,21 +91,6 @@ describe.each(playedFilesIn(folder))("an upgrade from %s", (file) => {
     expect(states).toContainEqual(expect.stringMatching(/^(?:runs|ran)$/));
   });
 
-  test.runIf(file.startsWith("0.5.0"))(
-    "edits its comments and announcements when their failures end, and adds none",
-    async () => {
-      await using world = await startWorld();
-      await prepareUpgrade(world, left);
-      await world.stage.restart(failsMs);
-      const before = await world.host.comments(2);
-      expect(before.at(-1)).toContain("@author2 ❌");
-      await heal(world);
-      const after = await world.host.comments(2);
-      expect(after).toHaveLength(before.length);
-      expect(after.at(-1)).toMatch(/^\*\*Now:\*\* ↪️ .*\s+Earlier: ❌ canary-checker/m);
-    },
-  );
-
   test("a switch from the copied recipes to presets repeats nothing, and each alert ends under its key", async () => {
     await using world = await startWorld();
     await prepareUpgrade(world, left);
@@ -146,6 +131,21 @@ test.each(playedFilesIn(join(folder, "../blocked")))(
     else expect(corrections).toEqual([]);
     await unblock(world);
     expect(pagesOf(world.posts).toSorted()).toEqual(open.map((it) => `resolve ${it}`));
+  },
+);
+
+test.each(playedFilesIn(folder).filter((it) => it.startsWith("0.5.0")))(
+  "an upgrade from %s edits its comments and announcements when their failures end, and adds none",
+  async (file) => {
+    await using world = await startWorld();
+    await prepareUpgrade(world, JSON.parse(readFileSync(join(folder, file), "utf8")) as LeftBehind);
+    await world.stage.restart(failsMs);
+    const before = await world.host.comments(2);
+    expect(before.at(-1)).toContain("@author2 ❌");
+    await heal(world);
+    const after = await world.host.comments(2);
+    expect(after).toHaveLength(before.length);
+    expect(after.at(-1)).toMatch(/^\*\*Now:\*\* ↪️ .*\s+Earlier: ❌ canary-checker/m);
   },
 );
 

@@ -22,7 +22,8 @@ export function explainRecovery(change: AppChange, compared: ComparedApp, pass: 
   const mayBeUndone = ({ state }: Entry) => stream.ledger.commit !== rollout.key.commit && isOpen(state) && state.hasFailed;
   const reverted = pass
     .entriesOf(bundle.facts.name)
-    .filter(({ state }) => state.word === "reverted" && (state.isUnderWay === true || state.ms >= rollout.startedMs))
+    .filter(({ state }) => state.word === "reverted" && state.hasFailed === true)
+    .filter(({ state }) => state.isUnderWay === true || state.ms >= rollout.startedMs)
     .map((it) => nameOf(it, numberPrefixOf(appRecords.rule)));
   const isBack = !isNew && health.kind === "ready";
   const hadOtherVersion = ![undefined, hashVersions(bundle, pass)].includes((told?.failure ?? told?.warning)?.versions);
