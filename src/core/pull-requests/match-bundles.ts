@@ -63,7 +63,7 @@ export function withMatchedBundles(ledger: Ledger, { rollout, stages, isOfApplic
     if (isFinal && byFiles?.length === 0 && isOpen(entry.state))
       return asLost({ ...entry, bundles: undefined, matching: undefined }, "noBundle");
     const names = bundlesOf({ bundles, places }) ?? [];
-    const isListed = names.length > 0 && ledger.bundles !== undefined && entry.number !== 0;
+    const isListed = names.length > 0 && ledger.bundles !== undefined;
     const changes = isListed ? describe?.({ names, before: names.flatMap((it) => before.get(it) ?? []), places }) : undefined;
     const isSame = isSameValue(
       [bundles, places, isShared, changes],

@@ -133,3 +133,15 @@ test("a change that has removed an app is deployed again when its other app reco
   await it.pass();
   expect(await it.toldTo(1)).toEqual(deployed);
 });
+
+test("a push that has removed an app is deployed again when its other app recovers", async () => {
+  await using it = await startStory({ files: apps("cart", "pay", "wiki") });
+  await it.host.git.commit({ ...release("cart"), ...withoutBundle("apps/wiki") });
+  const sha = await it.publish();
+  await it.pass();
+  for (const isHealthy of [false, true]) {
+    it.setHealthy("cart", "c2", isHealthy);
+    await it.pass();
+  }
+  expect(await it.stateOn(sha)).toMatch(/^success: cart 2 .* wiki is removed/);
+});
