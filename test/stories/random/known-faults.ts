@@ -59,7 +59,7 @@ export const knownStoryFaults = {
   },
   "failed-until-all-its-stages-run": {
     kind: "promotions",
-    finding: /, only in one GitRepo without a neighbour: (#\d+) is blamed in its comment$/,
+    finding: /, only in one GitRepo without a neighbour: (#\d+) is blamed (?:in its comment|with a mention in a comment)$/,
     appliesTo: (story, [number]) =>
       story.startsWith("a GitRepo for each cluster") &&
       new RegExp(`^${number} (\\S+) .*\\.l",[^]*^#\\d+ \\1 .*\\.l"`, "m").test(story),
