@@ -530,7 +530,7 @@ spec:
         - name: State
           type: string
           jsonPath: .spec.summary.state
-        - name: Clusters
+        - name: Ready
           type: string
           jsonPath: .spec.summary.clusters
         - name: Since

@@ -102,7 +102,7 @@ const rolloutHistory: CustomResource = {
     { name: "Target", type: "string", jsonPath: ".spec.target" },
     { name: "Runs", type: "string", jsonPath: ".spec.summary.runs" },
     { name: "State", type: "string", jsonPath: ".spec.summary.state" },
-    { name: "Clusters", type: "string", jsonPath: ".spec.summary.clusters" },
+    { name: "Ready", type: "string", jsonPath: ".spec.summary.clusters" },
     { name: "Since", type: "date", jsonPath: ".spec.summary.since" },
     { name: "Title", type: "string", jsonPath: ".spec.current.title", priority: 1 },
     { name: "Cause", type: "string", jsonPath: ".spec.summary.cause", priority: 1 },

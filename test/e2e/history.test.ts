@@ -102,7 +102,7 @@ test("run keeps a history through a missing right and CRD, a kill -9 and the Git
     GitRepo: "shop",
     Runs: second.slice(0, 7),
     State: "failed",
-    Clusters: "0/2",
+    Ready: "0/2",
     Since: expect.stringMatching(/^\d+[sm]/),
   });
 
