@@ -19,3 +19,13 @@ test("a landing that returns keeps its impact, but not the group that it was jud
   const { entries } = to("b", to("a", judged, { lost: [push] }), { gained: [push] });
   expect(entries.map((it) => [it.impact, it.isJudgedInGroup])).toEqual([["none", undefined]]);
 });
+
+test.each([
+  ["the same lines is whole", { x: 1, y: 1 }, ["whole", undefined]],
+  ["only some of its lines is unknown, and keeps that reason", { x: 1 }, ["unknown", "copyDiffers"]],
+])("a change whose promotion has %s", (_, lines, expected) => {
+  const original: Landing = { ...push, commit: "o", files: [{ path: "a", oldPath: "a", lines: { x: 1, y: 1 } }] };
+  const promotion: Landing = { ...push, files: [{ path: "a", oldPath: "a", lines }], carries: [original] };
+  const entry = to("b", emptyLedger, { gained: [promotion] }).entries.find((it) => it.commit === "o");
+  expect([entry?.content, entry?.unknownReason]).toEqual(expected);
+});

@@ -33,7 +33,8 @@ interface Whole {
 /** Sums up a target's BundleDeployments by bundle. `judged` has all of them, also those that `maxOffline` leaves out. */
 export function targetBundlesOf(judged: readonly JudgedDeployment[], whole: Whole): TargetBundles {
   const { scope, alarm, findings, rollout } = whole;
-  const [{ phase }, { view, memory, timing }] = [rollout, scope];
+  const { phase } = rollout;
+  const { view, memory, timing } = scope;
   const present = [...view.bundles.values()].filter((it) => !it.deleting);
   const names = new Set(present.map((it) => it.name));
   const isLeaving = ({ deployment }: JudgedDeployment) => deployment.deleting || !names.has(deployment.bundleName);
