@@ -116,7 +116,8 @@ describe("the first screen, on a phone and on a desktop", () => {
     const got = stage.world.slack.accepted().map(({ body }) => slackText(body));
     const drawn = await page.locator("#chat .text").allTextContents();
     expect(drawn).toEqual(got.slice(-drawn.length));
-    expect(await page.locator("#chat .text :not(span)").count()).toBe(0);
+    const elements = await page.locator("#chat .text :not(span)").allTextContents();
+    expect(new Set(elements)).toEqual(new Set(["See it on the board"]));
   });
 });
 
