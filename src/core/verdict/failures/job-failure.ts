@@ -19,8 +19,11 @@ export function isUnreadable({ view: { gitRepo, bundles }, memory }: GitRepoToJu
  * and before a forced sync an earlier Job has written them all. The failure is no verdict on these Bundles.
  */
 export function isWrittenBesideFailure({ view, memory }: GitRepoToJudge): boolean {
-  if (memory.job.outcome !== "failed" || isCloneError(memory.job.message)) return false;
-  return [...view.bundles.values()].some((it) => it.commit === memory.key?.commit);
+  const { job, key, former } = memory;
+  if (job.outcome !== "failed" || isCloneError(job.message)) return false;
+  // A pin confirms only what its own Job has written. The Job before it may have put this label on a newer commit's content.
+  if (view.gitRepo.revision !== "" && former?.isUnconfirmed && former.commit === key?.commit) return false;
+  return [...view.bundles.values()].some((it) => it.commit === key?.commit);
 }
 
 /** The failure of a Job whose grace is over. All `reasons` have the code "JobFailed". */

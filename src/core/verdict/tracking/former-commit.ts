@@ -6,12 +6,13 @@ import type { FormerCommit } from "../rollout.ts";
 import type { Scope } from "../scope.ts";
 
 /** The ending rollout's commit if Fleet has applied it; otherwise the previous value of `former`. */
-export function formerOf({ key, job, firstAppliedMs, deployments, former, trackedMs }: RolloutMemory): RolloutMemory["former"] {
+export function formerOf(memory: RolloutMemory, { isConfirmed }: { isConfirmed: boolean }): RolloutMemory["former"] {
+  const { key, job, firstAppliedMs, deployments, former, trackedMs } = memory;
   let sinceMs = -Infinity;
   for (const { labelledMs } of deployments.values()) sinceMs = Math.max(sinceMs, labelledMs);
   const isLabelled = Number.isFinite(sinceMs);
   if (key === null || job.outcome === "failed" || (firstAppliedMs === Infinity && !isLabelled)) return former;
-  return { commit: key.commit, sinceMs: isLabelled ? sinceMs : trackedMs };
+  return { commit: key.commit, sinceMs: isLabelled ? sinceMs : trackedMs, ...(!isConfirmed && { isUnconfirmed: true }) };
 }
 
 /**

@@ -10,3 +10,11 @@ export interface ShownCommit {
   /** null once the GitRepo was pointed to another repository. */
   readonly repository: string | null;
 }
+
+/** A commit with which Fleet has labelled the Bundles. */
+export interface AppliedCommit {
+  readonly commit: string;
+  readonly sinceMs: number;
+  /** Set if its Job may have cloned a newer commit, so that the labels can be on other content. */
+  readonly isUnconfirmed?: true | undefined;
+}

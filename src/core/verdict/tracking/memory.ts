@@ -8,7 +8,7 @@ import { type Recollection, nothingRecalled } from "./recollection.ts";
 import type { RolloutKey } from "../rollout.ts";
 import { type JobMemory, noJob } from "./track-jobs.ts";
 import type { PollMemory } from "./track-polls.ts";
-import type { BranchHead, ShownCommit } from "./known-commits.ts";
+import type { AppliedCommit, BranchHead, ShownCommit } from "./known-commits.ts";
 import { type Absences, noAbsences } from "./absences.ts";
 
 /**
@@ -22,7 +22,7 @@ interface Fields {
   readonly rule: ReadyRule;
   key: RolloutKey | null;
   /** The last commit that Fleet applied before this rollout, and the earliest time since when it may run; null if there is none. */
-  former: { readonly commit: string; readonly sinceMs: number } | null;
+  former: AppliedCommit | null;
   /** The last commit whose repository was known; null before the first check (core/reconcile/foreign-commit.ts). */
   shown: ShownCommit | null;
   /** The GitRepo's branch and revision, which are known from nowhere else once it is deleted. */

@@ -38,7 +38,10 @@ const stored = z.object({
   /** Absent unless Fleet is behind its branch. */
   behindMs: z.number().optional(),
   /** Absent once Fleet has applied the rollout's commit. Until then, the commit before can still get its outcome. */
-  former: z.object({ commit: z.string(), sinceMs: z.number() }).nullable().default(null),
+  former: z
+    .object({ commit: z.string(), sinceMs: z.number(), isUnconfirmed: z.literal(true).optional() })
+    .nullable()
+    .default(null),
   failingApps: z.string().optional(),
   absences: z.string().optional(),
   /** Since when parts of rule A do not hold. */

@@ -44,7 +44,7 @@ export function track(memory: RolloutMemory, view: GitRepoView, now: number): vo
   if (isResumed) followObjects({ memory, view, isFirst: true, now });
   if (isNew) {
     const isConfirmed = hasClonedItsCommit(memory, gitRepo, now);
-    beginAttempt(memory, { key, isConfirmed, former: formerOf(memory), failedJob: failedJobOf(memory) }, now);
+    beginAttempt(memory, { key, isConfirmed, former: formerOf(memory, { isConfirmed }), failedJob: failedJobOf(memory) }, now);
   }
   if (isResumed) forgetRecalled(memory, now);
   const { job, polls, waits } = memory;
@@ -91,13 +91,11 @@ const webhookDelayMs = 15_000;
 function hasClonedItsCommit(memory: RolloutMemory, gitRepo: GitRepoRecord, now: number): boolean {
   const { key, confirmedMs, wasConfirmed, firstAppliedMs, hasMetRule, followed } = memory;
   if (confirmedMs !== Infinity || wasConfirmed) return true;
-  const isApplied = hasMetRule || firstAppliedMs !== Infinity;
-  if (followed.revision === key?.commit) return isApplied;
+  if (followed.revision === key?.commit) return hasMetRule || firstAppliedMs !== Infinity;
   if (!isPollTooLate(gitRepo)) return hasMetRule;
   // Polls are off or too slow to confirm a commit. If the next commit follows within moments, the Job may have cloned it.
-  const isSoon = firstAppliedMs !== Infinity && now - firstAppliedMs < webhookDelayMs;
   const hasHeadMoved = memory.branchHead !== null && memory.branchHead.sha !== key?.commit;
-  return isApplied && !isSoon && !hasHeadMoved;
+  return now - firstAppliedMs >= webhookDelayMs && !hasHeadMoved;
 }
 
 /** True if all conditions of `ReadyRule` are met on all clusters, even if `timing.settle` has not passed. */
