@@ -2,6 +2,7 @@
  * Compiles Signalman into `dist/`, for the image, the npm package and the actions: `node scripts/build.ts`. The result is plain
  * JavaScript without dependencies; scripts/build/why-native-tools.md says why.
  */
+import { globSync } from "node:fs";
 import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import { build, type Plugin } from "rolldown";
@@ -73,6 +74,7 @@ const { output } = await build({
   output: { dir: "dist/src", format: "esm", comments: false, minify: asciiOnly },
 });
 const packages = await bundledPackages([...output.flatMap((it) => (it.type === "chunk" ? it.moduleIds : [])), ...board.sources]);
-for (const file of ["app.yml", "bin/node-flags"]) await cp(join(root, file), join(dist, file));
+const recipes = globSync("docs/recipes/*", { cwd: root });
+for (const file of ["app.yml", "bin/node-flags", ...recipes]) await cp(join(root, file), join(dist, file));
 await writeFile(join(dist, "THIRD-PARTY-LICENSES.txt"), licencesOf(packages));
 await writeFile(join(dist, "signalman.cdx.json"), billOf(manifest, packages));

@@ -38,6 +38,7 @@ const commands: Readonly<Record<Subcommand, () => Promise<Command>>> = {
   check: async () => (await import("./commands/check.ts")).check,
   render: async () => (await import("./commands/render.ts")).render,
   send: async () => (await import("./commands/send.ts")).send,
+  recipe: async () => (await import("./commands/recipe.ts")).recipe,
   preset: async () => (await import("./commands/preset.ts")).preset,
   explain: async () => (await import("./commands/explain.ts")).explain,
   status: async () => (await import("./commands/status.ts")).status,

@@ -88,6 +88,7 @@ const calls: Readonly<Record<Subcommand, (() => Promise<readonly string[]>) | nu
   status: null,
   history: null,
   check: null,
+  recipe: null,
   preset: null,
   render: () => addressesOf(render, [notification, "--event=GitRepoReady"]),
   send: () => addressesOf(send, [notification, "--event=GitRepoDeploying", "--gitrepo=fleet-default/shop", kubeconfig()]),

@@ -1,8 +1,8 @@
 import { stringify } from "yaml";
 import { type PresetName, presetNames, presets } from "../core/notification/presets/presets.ts";
 import { apiVersion } from "../core/notification/schema/schema.ts";
-import { nearest } from "../core/text/suggest.ts";
 import { command } from "./command.ts";
+import { describeUnknownName, formatList } from "./named-list.ts";
 
 /**
  * `preset [NAME]`: prints a preset as a Notification with all its fields, or lists the presets.
@@ -11,19 +11,11 @@ import { command } from "./command.ts";
 export const preset = command("preset", async ({ operands: [asked, ...others], stdout, misuse }) => {
   if (others.length > 0) return misuse("name only one preset.");
   const name = presetNames.find((it) => it === asked?.toLowerCase());
-  if (asked !== undefined && name === undefined) {
-    const meant = nearest(asked, presetNames);
-    const hint = meant === null ? "" : ` Did you mean ${meant}?`;
-    return misuse(`there is no preset ${JSON.stringify(asked)}.${hint} There are: ${presetNames.join(", ")}.`);
-  }
-  stdout.write(name === undefined ? presetList() : asNotification(name));
+  if (asked !== undefined && name === undefined) return misuse(describeUnknownName("preset", asked, presetNames));
+  const list = presetNames.map((it) => ({ name: it, description: presets[it].description }));
+  stdout.write(name === undefined ? formatList(list) : asNotification(name));
   return 0;
 });
-
-function presetList(): string {
-  const width = Math.max(...presetNames.map((it) => it.length));
-  return presetNames.map((it) => `${it.padEnd(width)}  ${presets[it].description}\n`).join("");
-}
 
 function asNotification(name: PresetName): string {
   const { service, description, events, when, timing, webhook, example } = presets[name];

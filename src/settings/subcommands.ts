@@ -31,6 +31,10 @@ export const subcommandTexts = {
       "Tests a receiver by sending the requests that render prints, for a sample rollout or a GitRepo's current state. " +
       "Prints each result, and exits with 1 if a message was not delivered. Does not change what signalman run sends.",
   },
+  recipe: {
+    operands: "[NAME]",
+    does: "Prints a recipe: a Notification for a service such as Slack, ready for kubectl apply. Without a name, lists the recipes.",
+  },
   preset: {
     operands: "[NAME]",
     does: "Prints a webhook's preset as a full Notification, for your own wording. Without a name, lists the presets.",

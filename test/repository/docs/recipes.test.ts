@@ -28,7 +28,7 @@ function eventsOf(file: string): readonly [string, string] {
 test("the table of recipes names exactly those that are there", () => {
   const text = readFileSync(join(root, "docs/recipes/README.md"), "utf8");
   const named = [...text.matchAll(/^\| \[([^\]]+)\]\(\1\)/gm)].map(([, name]) => `docs/recipes/${name}`);
-  expect(named.toSorted()).toEqual(recipes);
+  expect(named.toSorted()).toEqual(globSync("docs/recipes/*.{yaml,yml}", { cwd: root }).toSorted());
 });
 
 test.each(recipes)("%s passes `check`", async (file) => {

@@ -46,6 +46,7 @@ test.concurrent.for([
   expect(withoutNode(replayed.stdout)).toBe(withoutNode(fromTheClone));
   expect(fromTheClone).toContain("s02 deployed to 2/2 clusters");
 
+  expect((await signalman("recipe", "slack")).stdout).toContain("preset: slack");
   expect((await signalman("preset", "slack")).stdout).toContain("kind: Notification");
   expect(await servedScript(folder)).toContain("What runs where");
 

@@ -1,0 +1,12 @@
+import { nearest } from "../core/text/suggest.ts";
+
+export function formatList(items: readonly { name: string; description: string }[]): string {
+  const width = Math.max(...items.map((it) => it.name.length));
+  return items.map((it) => `${it.name.padEnd(width)}  ${it.description}\n`).join("");
+}
+
+export function describeUnknownName(kind: string, asked: string, names: readonly string[]): string {
+  const meant = nearest(asked, names);
+  const hint = meant === null ? "" : ` Did you mean ${meant}?`;
+  return `there is no ${kind} ${JSON.stringify(asked)}.${hint} There are: ${names.join(", ")}.`;
+}

@@ -1,0 +1,33 @@
+import { readFile } from "node:fs/promises";
+import { basename } from "node:path";
+import { command } from "./command.ts";
+import { describeUnknownName, formatList } from "./named-list.ts";
+
+const folder = new URL("../../docs/recipes/", import.meta.url);
+
+/**
+ * `recipe [NAME]`: prints a file of docs/recipes unchanged, or lists the recipes.
+ * Exit codes: 0 success; 2 wrong usage.
+ */
+export const recipe = command("recipe", async ({ operands: [asked, ...others], stdout, misuse }) => {
+  if (others.length > 0) return misuse("name only one recipe.");
+  const recipes = await readIndex();
+  // The argument only selects a row of the index, so it cannot lead to a file outside the folder.
+  const found = recipes.find((it) => it.name === toName(asked ?? ""));
+  if (asked !== undefined && found === undefined) {
+    const names = recipes.map((it) => it.name);
+    return misuse(describeUnknownName("recipe", toName(asked), names));
+  }
+  stdout.write(found === undefined ? formatList(recipes) : await readFile(new URL(found.file, folder), "utf8"));
+  return 0;
+});
+
+/** The table in the folder's README is the index: a link to each file, and a description. */
+async function readIndex() {
+  const rows = (await readFile(new URL("README.md", folder), "utf8")).matchAll(/^\| \[([\w.-]+)\]\(\1\) \| (.+) \|/gm);
+  return [...rows].map(([, file = "", description = ""]) => ({ file, name: toName(file), description }));
+}
+
+function toName(path: string): string {
+  return basename(path.toLowerCase()).replace(/\.ya?ml$/, "");
+}
