@@ -1,4 +1,4 @@
-# For `kubectl apply -k deploy/`. Put your changes, such as your registry, in your own overlay: docs/reference/install.md#with-kubectl.
+# The chart's defaults, for existing installs. A new install uses overlays/recommended: docs/reference/install.md#with-kubectl.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,7 +1,7 @@
 # Made by `npm run generate` from deploy/chart. Do not edit.
 #
 # Lets Signalman read the Secrets that Notifications name, in any namespace: by name, one at a time, never listed or watched.
-# To limit this access, leave this file out of kustomization.yaml and apply secrets-one-namespace.yaml for each namespace.
+# overlays/recommended leaves this file out, and has the Role of secrets-one-namespace.yaml instead.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -2,7 +2,7 @@
 #
 # Installs Signalman in Fleet's management cluster, without Helm.
 #
-#   kubectl apply -k deploy        # this file, and the others that kustomization.yaml names
+# This file is the base of overlays/recommended, which has the recommended settings: docs/reference/install.md#with-kubectl.
 #
 # The GitHub App's keys come from the Secret `signalman-github-app` (APP_ID, PRIVATE_KEY, WEBHOOK_SECRET).
 # Create it before or after you apply this file.

@@ -1,3 +1,4 @@
+import { parse, stringify } from "yaml";
 import { renderChart } from "./helm.ts";
 
 interface PlainManifest {
@@ -13,7 +14,7 @@ const made = "# Made by `npm run generate` from deploy/chart. Do not edit.\n#\n"
 /** Helm makes a release's namespace itself, and has no labels for it. */
 const signalmanHead = `# Installs Signalman in Fleet's management cluster, without Helm.
 #
-#   kubectl apply -k deploy        # this file, and the others that kustomization.yaml names
+# This file is the base of overlays/recommended, which has the recommended settings: docs/reference/install.md#with-kubectl.
 #
 # The GitHub App's keys come from the Secret \`signalman-github-app\` (APP_ID, PRIVATE_KEY, WEBHOOK_SECRET).
 # Create it before or after you apply this file.
@@ -39,7 +40,7 @@ const plainManifests: Readonly<Record<string, PlainManifest>> = {
     templates: ["secrets-all-namespaces.yaml"],
     set: [],
     head: `# Lets Signalman read the Secrets that Notifications name, in any namespace: by name, one at a time, never listed or watched.
-# To limit this access, leave this file out of kustomization.yaml and apply secrets-one-namespace.yaml for each namespace.
+# overlays/recommended leaves this file out, and has the Role of secrets-one-namespace.yaml instead.
 `,
   },
   "deploy/secrets-one-namespace.yaml": {
@@ -76,12 +77,37 @@ const plainManifests: Readonly<Record<string, PlainManifest>> = {
 
 /** The manifests for `kubectl apply`, as the chart makes them: path from the repository's root, and text. */
 export function plainManifestFiles(helm: string): ReadonlyMap<string, string> {
-  return new Map(
-    Object.entries(plainManifests).map(([path, { templates, set, head }]) => {
-      const objects = templates.map((template) => withoutSources(renderChart(helm, { set, only: [template] })));
-      return [path, `${made}${head}${objects.join("---\n")}`];
-    }),
-  );
+  const files = Object.entries(plainManifests).map(([path, { templates, set, head }]) => {
+    const objects = templates.map((template) => withoutSources(renderChart(helm, { set, only: [template] })));
+    return [path, `${made}${head}${objects.join("---\n")}`] as const;
+  });
+  return new Map([...files, ...Object.entries(renderOverlay(helm))]);
+}
+
+interface Deployment {
+  readonly spec: { readonly template: { readonly spec: { readonly containers: readonly [{ readonly args: unknown }] } } };
+}
+
+/** The files that overlays/recommended/kustomization.yaml adds to deploy/. */
+function renderOverlay(helm: string): Readonly<Record<string, string>> {
+  const render = (template: string) => withoutSources(renderChart(helm, { set: ["recommended=byApp"], only: [template] }));
+  const [{ args }] = (parse(render("deployment.yaml")) as Deployment).spec.template.spec.containers;
+  return {
+    "overlays/recommended/arguments.yaml": `${made}# A patch for the Deployment. Signalman uses only the Secrets that are labelled for it, and does not receive GitHub's webhooks.
+${stringify([{ op: "replace", path: "/spec/template/spec/containers/0/args", value: args }])}`,
+    "overlays/recommended/cluster-notification.yaml": `${made}# Gives the commits of every GitRepo statuses, comments and a history.
+${withoutHelmMetadata(render("notifications.yaml"))}`,
+    "overlays/recommended/secrets.yaml": `${made}# Signalman may read the Secrets of fleet-default, by name.
+${render("secrets-one-namespace.yaml")}`,
+  };
+}
+
+/** The chart marks a Notification as a hook and as owned by a release. Neither is true of one that kubectl applies. */
+function withoutHelmMetadata(rendered: string): string {
+  const { apiVersion, kind, metadata, spec } = parse(rendered) as Record<string, unknown>;
+  const { name, labels } = metadata as { name: string; labels: Record<string, string> };
+  const { "app.kubernetes.io/managed-by": _helm, ...ownLabels } = labels;
+  return stringify({ apiVersion, kind, metadata: { name, labels: ownLabels }, spec });
 }
 
 /** Helm says before each object which template it is of. */

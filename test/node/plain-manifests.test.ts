@@ -1,6 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { until } from "../e2e/until.ts";
+import { findCommand, saveOwnOverlay } from "../repository/deploy/own-overlay.ts";
+import { markedYaml } from "../repository/docs/markdown.ts";
 import { apply, holder, isReady, kill, left, namespace, pods, rolledOut, shell } from "./cluster.ts";
 import { Stage } from "./stage.ts";
 import { Rollouts } from "./rollouts.ts";
@@ -13,13 +15,7 @@ beforeAll(async () => {
 afterAll(async () => stage?.stop());
 
 test("`kubectl apply -k deploy/` installs it, and a commit status leaves a Pod", async () => {
-  await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });
-  await apply({
-    apiVersion: "v1",
-    kind: "Secret",
-    metadata: { name: "signalman-github-app", namespace },
-    stringData: stage.secret,
-  });
+  await createAppSecret();
   await shell("kubectl apply -k deploy/");
   await shell(rolledOut);
   rollouts = await Rollouts.start(stage, ["shop", "pay", "search"]);
@@ -55,6 +51,28 @@ test("`kubectl delete -k deploy/` removes all of it", async () => {
   await shell("kubectl delete -k deploy/");
   expect(await left()).toEqual([]);
 });
+
+test("the overlay of install.md reports a commit without any Notification, and its command removes all of it", async () => {
+  // The node has the image under the name that deploy/ gives it.
+  const folder = saveOwnOverlay(markedYaml("overlay").replace("registry.example.com/signalman", "signalman"));
+  await createAppSecret();
+  await shell(findCommand("kubectl apply -f deploy/crds"), { folder });
+  await shell(`${rolledOut} && kubectl wait --for=condition=Delivering clusternotification/deployments --timeout=60s`);
+  const sha = await stage.fleet.commit("shop");
+  await until("the status is green", () => stage.status("shop", sha).startsWith("success"), 90_000);
+  await shell(findCommand("kubectl delete -k"), { folder });
+  expect(await left()).toEqual([]);
+});
+
+async function createAppSecret(): Promise<void> {
+  await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });
+  await apply({
+    apiVersion: "v1",
+    kind: "Secret",
+    metadata: { name: "signalman-github-app", namespace },
+    stringData: stage.secret,
+  });
+}
 
 async function removeAtOnce({ metadata }: { metadata: { name: string } }): Promise<void> {
   await shell(`kubectl delete pod ${metadata.name} --namespace=${namespace} --grace-period=0 --force`);
