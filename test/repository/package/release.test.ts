@@ -1,9 +1,16 @@
+import { hash } from "node:crypto";
+import { once } from "node:events";
 import { globSync, readFileSync, writeFileSync } from "node:fs";
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { createServer } from "node:https";
+import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
+import { buffer } from "node:stream/consumers";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
 import manifest from "../../../package.json" with { type: "json" };
 import { findHelm } from "../../../scripts/generate/helm.ts";
+import { createAuthority } from "../../../simulator/world/certificates.ts";
 import { exampleWorkflows } from "./example-workflows.ts";
 import { emptyFolder, released } from "./files.ts";
 import { root, type, typeWell } from "./terminal.ts";
@@ -19,12 +26,36 @@ async function clone(): Promise<{ folder: string }> {
   return { folder };
 }
 
-/** The commands of a step of the job that publishes a release. */
+/** The commands of a step of the workflow that publishes a release. */
 function publishingStep(name: string): string {
   const { jobs } = parse(readFileSync(join(root, ".github/workflows/release.yaml"), "utf8")) as {
-    jobs: { publish: { steps: { name?: string; run: string }[] } };
+    jobs: Record<string, { steps?: { name?: string; run: string }[] }>;
   };
-  return jobs.publish.steps.find((it) => it.name === name)!.run;
+  const steps = Object.values(jobs).flatMap((it) => it.steps ?? []);
+  return steps.find((it) => it.name === name)!.run;
+}
+
+/** A registry on loopback that accepts pushes until the test ends. It keeps only the manifests, by their path. */
+async function startRegistry() {
+  const authority = createAuthority("registry");
+  const { certificate: cert, key } = authority.issue("registry", { hosts: ["127.0.0.1"] });
+  const manifests = new Map<string, Buffer>();
+  const respond = async (request: IncomingMessage, response: ServerResponse) => {
+    const { method = "", url = "" } = request;
+    const body = await buffer(request);
+    if (method === "PUT" && url.includes("/manifests/")) manifests.set(url, body);
+    // Helm pushes its manifest by digest, and reads it back to tag it.
+    const found = method === "GET" ? manifests.get(url) : undefined;
+    if (found !== undefined) response.setHeader("content-type", "application/vnd.oci.image.manifest.v1+json");
+    response.statusCode = url === "/v2/" || found !== undefined ? 200 : ({ POST: 202, PATCH: 202, PUT: 201 }[method] ?? 404);
+    response.setHeader("location", url).end(found);
+  };
+  const server = createServer({ cert, key }, (request, response) => void respond(request, response)).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const authorityFile = join(emptyFolder(), "authority.pem");
+  writeFileSync(authorityFile, authority.certificate);
+  return { host: `127.0.0.1:${(server.address() as AddressInfo).port}`, authorityFile, manifests };
 }
 
 test("the chart installs the image, whose entry point runs this version with Node's flags", async () => {
@@ -70,13 +101,27 @@ test("each processor's image begins with a base of its own, which has its Node",
   expect(await baseOf("signalman-image-VERSION-arm64.tar")).not.toBe(await baseOf("signalman-image-VERSION.tar"));
 });
 
-test("the workflow joins both images under one tag", async () => {
+test("the workflow pushes both images under one tag, and the chart, and passes their digests on for signing", async () => {
   await typeWell(["bash", "-ec", publishingStep("Join the images of both processors")], inRoot);
   onTestFinished(async () => void (await typeWell(["buildah", "manifest", "rm", "signalman-release"], inRoot)));
-  const { manifests } = JSON.parse(await typeWell(["buildah", "manifest", "inspect", "signalman-release"], inRoot)) as {
-    manifests: readonly { platform: { architecture: string } }[];
-  };
-  expect(manifests.map((it) => it.platform.architecture).toSorted()).toEqual(["amd64", "arm64"]);
+  const { host, authorityFile, manifests } = await startRegistry();
+  const push = publishingStep("Push the image and the chart").replaceAll("ghcr.io", host);
+  expect(push).toContain(`image="${host}/`);
+  const RUNNER_TEMP = emptyFolder();
+  const GITHUB_OUTPUT = join(RUNNER_TEMP, "output");
+  const env = { VERSION: version, GITHUB_REPOSITORY: "Acme/Signalman", RUNNER_TEMP, GITHUB_OUTPUT, SSL_CERT_FILE: authorityFile };
+  await typeWell(["bash", "-ec", push], { ...inRoot, path: [dirname(findHelm()!)], env });
+
+  const index = manifests.get(`/v2/acme/signalman/manifests/${version}`)!;
+  const chart = manifests.get(`/v2/acme/signalman/charts/signalman/manifests/${version}`)!;
+  const images = (JSON.parse(String(index)) as { manifests: { platform: { architecture: string } }[] }).manifests;
+  expect(images.map((it) => it.platform.architecture).toSorted()).toEqual(["amd64", "arm64"]);
+  expect(readFileSync(GITHUB_OUTPUT, "utf8").trimEnd().split("\n")).toEqual([
+    `image=${host}/acme/signalman`,
+    `image-digest=sha256:${hash("sha256", index)}`,
+    `chart=${host}/acme/signalman/charts/signalman`,
+    `chart-digest=sha256:${hash("sha256", chart)}`,
+  ]);
 });
 
 test("V8 needs one byte for a character of nearly all the program's text", async () => {

@@ -7,12 +7,23 @@ import manifest from "../../../package.json" with { type: "json" };
 import config from "../../../vitest.config.ts";
 import { root } from "../package/terminal.ts";
 
+interface Step {
+  readonly id?: string;
+  readonly if?: string;
+  readonly run?: string;
+  readonly uses?: string;
+  readonly env?: Readonly<Record<string, string>>;
+  readonly with?: Readonly<Record<string, unknown>>;
+}
+
 interface Job {
   readonly if?: string;
   readonly needs?: readonly string[];
   readonly uses?: string;
   readonly with?: { readonly script?: string };
-  readonly steps?: readonly { readonly run?: string }[];
+  readonly env?: Readonly<Record<string, string>>;
+  readonly permissions?: Readonly<Record<string, string>>;
+  readonly steps?: readonly Step[];
 }
 
 const read = (path: string) => readFileSync(join(root, path), "utf8");
@@ -44,10 +55,48 @@ test("each suite is run by exactly one of .ci/run and .ci/long", () => {
   expect(suitesIn(".ci/run && .ci/long").toSorted()).toEqual(suites);
 });
 
-test("a release is published only after every suite", () => {
-  const jobs = jobsOf(".github/workflows/release.yaml");
-  const before = jobs["publish"]!.needs!.flatMap((name) => suitesIn(commandsOf(jobs[name]!, "push")));
+const release = jobsOf(".github/workflows/release.yaml");
+const registrySteps = release["registry"]!.steps!;
+const pushed = (output: string) => `\${{ steps.push.outputs.${output} }}`;
+
+test.each(["registry", "publish"])("the release's job %s runs only after every suite", (job) => {
+  const before = release[job]!.needs!.flatMap((name) => suitesIn(commandsOf(release[name]!, "push")));
   expect([...new Set(before)].toSorted()).toEqual(suites);
+});
+
+test("the release's files are built for the image repository that the workflow pushes to", () => {
+  const [, built] = /^npm run release -- (.+)$/m.exec(commandsOf(release["test"]!, "push"))!;
+  expect(registrySteps.find((it) => it.id === "push")!.run!.split("\n")).toContain(`image=${built}`);
+});
+
+test("the image and the chart are signed by digest, before the release is created on GitHub", () => {
+  expect(registrySteps.find((it) => it.run?.startsWith("cosign sign"))).toMatchObject({
+    run: 'cosign sign --yes "$IMAGE" "$CHART"',
+    env: { IMAGE: `${pushed("image")}@${pushed("image-digest")}`, CHART: `${pushed("chart")}@${pushed("chart-digest")}` },
+  });
+  expect(commandsOf(release["publish"]!, "push")).toContain("gh release create");
+  expect(release["publish"]!.needs).toContain("registry");
+});
+
+test("the provenance of the image, the chart and the release's files is attested", () => {
+  expect(registrySteps.filter((it) => it.uses?.startsWith("actions/attest@")).map((it) => it.with)).toMatchObject([
+    { "subject-name": pushed("image"), "subject-digest": pushed("image-digest"), "push-to-registry": true },
+    { "subject-name": pushed("chart"), "subject-digest": pushed("chart-digest"), "push-to-registry": true },
+    { "subject-path": "release/*" },
+  ]);
+});
+
+test("a private repository's release neither signs nor attests", () => {
+  const signing = registrySteps.filter((it) => /^(cosign sign|actions\/attest@)/.test(it.run ?? it.uses ?? ""));
+  expect(new Set(signing.map((it) => it.if))).toEqual(new Set(["env.SIGN == 'true'"]));
+  expect(release["registry"]!.env).toEqual({ SIGN: "${{ !github.event.repository.private }}" });
+});
+
+test("the job that signs cannot write to the repository, and the job that can runs only GitHub's own actions", () => {
+  const { registry, publish } = release;
+  expect(registry!.permissions).toEqual({ contents: "read", packages: "write", "id-token": "write", attestations: "write" });
+  expect(publish!.permissions).toEqual({ contents: "write" });
+  expect(publish!.steps!.filter((it) => it.uses?.startsWith("actions/") === false)).toEqual([]);
 });
 
 test.each([
