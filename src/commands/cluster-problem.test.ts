@@ -148,7 +148,7 @@ describe("common first errors and their remedies", () => {
           A  Fleet has not looked at the GitRepo's latest change
           A  the Job that applies the commit was not seen to end
           B  the commit brought no bundles
-      1 signalman explain: the cluster has no clusternotifications.signalman.dev. Install Signalman's CRDs: "kubectl apply -k deploy/" in a clone. [KindMissing]
+      1 signalman explain: the cluster has no clusternotifications.signalman.dev. "signalman doctor" prints the command that installs Signalman and its CRDs. [KindMissing]
       0 signalman render: history and pull requests are left out: Signalman has neither a GitHub App nor a token. Set APP_ID and PRIVATE_KEY, or GITHUB_TOKEN. "signalman setup" makes a GitHub App
       signalman render: Notification fleet-default/deployments, destination "status" sends nothing: fleet-default/shop is still deploying, so GitRepoReady does not apply; "signalman explain fleet-default/shop" says what it waits for
       "

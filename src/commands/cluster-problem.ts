@@ -51,6 +51,6 @@ function coded(code: (typeof clusterProblemCodes)[number], message: string): str
 
 function kindRemedy(message: string): string {
   return message.includes("signalman.dev")
-    ? 'Install Signalman\'s CRDs: "kubectl apply -k deploy/" in a clone.'
+    ? '"signalman doctor" prints the command that installs Signalman and its CRDs.'
     : "Point --kubeconfig or KUBECONFIG at the cluster that runs Fleet's controllers.";
 }

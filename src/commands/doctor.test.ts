@@ -47,7 +47,7 @@ describe("before the install", () => {
         cart: differs from git on shop-dev
 
       Git hosts: github.com (4 GitRepos), gitlab.example.com (1 GitRepo)
-      Add these Helm values to the README's install.
+      This fleet needs these Helm values.
         A chat or a pager reads its Secret in the workspace of its GitRepos.
           --set-json 'secrets.namespaces=["fleet-default","team-a"]'
         These tenants report only with a grant. Check that each repository is really theirs.
@@ -56,6 +56,8 @@ describe("before the install", () => {
           --set-json 'shards=["two"]'
         Fleet's agents check in this often.
           --set env.AGENT_CHECKIN_INTERVAL=1m
+      To install Signalman without the grants, put the repository of your image into IMAGE, and run:
+          helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --reset-then-reuse-values --wait --set image.repository="\${IMAGE:?}" --set recommended=byApp --set-json 'secrets.namespaces=["fleet-default","team-a"]' --set-json 'shards=["two"]' --set env.AGENT_CHECKIN_INTERVAL=1m
 
       0 errors, 1 warning. Nothing stands against the install.
       "

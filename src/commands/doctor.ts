@@ -51,7 +51,7 @@ async function diagnose({ settings, connections, signal, env, stdout, say }: Cal
   stdout.write(
     output === "json"
       ? printableJson(asJson(diagnosis))
-      : diagnosisText(diagnosis, { width: widthFor(output, stdout), remedies }),
+      : diagnosisText(diagnosis, { width: widthFor(output, stdout), remedies, installNamespace: settings.installNamespace }),
   );
   if (namespace !== "" && diagnosis.workspaces.length === 0 && diagnosis.troubles !== null)
     say(`the namespace ${namespace} has no cluster and no GitRepo. -n names a workspace; leave it out to see all.`);

@@ -32,8 +32,8 @@ afterEach(async () => {
 
 function started(...flags: readonly string[]) {
   const [terminal, stop] = [new Terminal(), new AbortController()];
-  const args = ["--port=0", `--kubeconfig=${join(folder, "kubeconfig")}`, ...flags];
-  const env = { GITHUB_API_URL: github.url };
+  const args = ["--port=0", ...flags];
+  const env = { GITHUB_API_URL: github.url, KUBECONFIG: join(folder, "kubeconfig") };
   const exitCode = setup({ args, env, stdin: Readable.from([]), stdout: terminal, stderr: terminal, signal: stop.signal });
   return { terminal, exitCode, stop };
 }
@@ -50,6 +50,14 @@ function stable(text: string): string {
 }
 
 describe("the manifest flow", () => {
+  test("creates a missing namespace, and stores the keys there", async () => {
+    const { terminal, exitCode } = started("--namespace=ops");
+    await followManifest(await terminal.page);
+    expect(await exitCode).toBe(0);
+    expect(terminal.text).toMatch(/^Created the namespace ops\.\n/);
+    expect(objects.read(kinds.secret, { namespace: "ops", name: "signalman-github-app" })).toHaveProperty("data.APP_ID");
+  });
+
   test("registers what app.yml says, stores the keys as deploy/ reads them, and prints none", async () => {
     const { terminal, exitCode } = started(
       "--organization=acme",
@@ -94,7 +102,8 @@ describe("the manifest flow", () => {
       Signalman of acme is registered (https://github.com/apps/signalman), and its keys are in Secret signalman/signalman-github-app. Next steps:
         1. Install it on the repositories that your GitRepos name: https://github.com/apps/signalman/installations/new
         2. Its webhooks go to https://signalman.acme.example. Route that URL to the Service signalman in namespace signalman, port 80.
-        3. If Signalman is not installed yet: helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --set image.repository=YOUR-REGISTRY/signalman --set publicUrl=https://signalman.acme.example
+        3. If Signalman is not installed yet, put the repository of your image into IMAGE, and run:
+           helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --reset-then-reuse-values --wait --set image.repository="\${IMAGE:?}" --set recommended=byApp --set publicUrl=https://signalman.acme.example
       If Signalman already runs in namespace signalman, it loads the keys automatically within two minutes.
       "
     `);
@@ -107,7 +116,7 @@ describe("the manifest flow", () => {
     await followManifest(await terminal.page);
     expect(await exitCode).toBe(0);
     expect(github.world.manifests.registered).toMatchObject([{ manifest: { name: "Signalman acme prod" } }]);
-    expect(terminal.text).toContain("--set-string name=prod");
+    expect(terminal.text).toContain("--set name=prod");
   });
 
   test("without a public address the App has no webhook, and nothing is to be done about that", async () => {
@@ -201,13 +210,16 @@ describe("before anything is registered", () => {
     `);
   });
 
-  test("a namespace that is missing is named", async () => {
+  test.each([
+    ["the cluster has no Fleet", "gitrepos", 404],
+    ["the user may not create it", "namespaces", 403],
+  ])("a missing namespace is named if %s", async (_, plural, code) => {
+    kubernetes.faults.add({ fault: { kind: "status", code, reason: "", message: "" }, when: (it) => it.kind?.plural === plural });
     const { terminal, exitCode } = started("--namespace=ops");
     expect(await exitCode).toBe(1);
-    expect(terminal.text).toMatchInlineSnapshot(`
-      "signalman setup: there is no namespace ops. Create it: kubectl create namespace ops
-      "
-    `);
+    expect(terminal.text).toBe(
+      "signalman setup: there is no namespace ops. If Fleet's controllers run in this cluster, create it: kubectl create namespace ops\n",
+    );
   });
 
   test("misuse is 2", async () => {
@@ -236,7 +248,8 @@ test("Ctrl-C while GitHub hands over the App comes too late: it exists, and its 
     signalman setup: the GitHub App is already registered. Storing its keys first, because GitHub returns them only once. Press Ctrl-C again to exit now; then delete the GitHub App and run setup again.
     Signalman acme is registered (https://github.com/apps/signalman), and its keys are in Secret signalman/signalman-github-app. Next steps:
       1. Install it on the repositories that your GitRepos name: https://github.com/apps/signalman/installations/new
-      2. If Signalman is not installed yet: helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --set image.repository=YOUR-REGISTRY/signalman
+      2. If Signalman is not installed yet, put the repository of your image into IMAGE, and run:
+         helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --reset-then-reuse-values --wait --set image.repository="\${IMAGE:?}" --set recommended=byApp
     If Signalman already runs in namespace signalman, it loads the keys automatically within two minutes.
     "
   `);

@@ -1,4 +1,3 @@
-import { shellCommand } from "../core/text/shell-command.ts";
 import { readFile } from "node:fs/promises";
 import { formatDuration } from "../core/fields/duration.ts";
 import { oneLine } from "../core/text/one-line.ts";
@@ -7,8 +6,8 @@ import { ownSite } from "../core/destination/hosts/github-site.ts";
 import { convertManifest, PassingError, type RegisteredApp } from "../hosts/github/convert-manifest.ts";
 import { type AnonymousAccess, reachGitHub } from "../hosts/github/reach-github.ts";
 import type { Settings } from "../settings/settings.ts";
-import { helmOptions } from "./helm-options.ts";
 import { clusterProblem } from "./cluster-problem.ts";
+import { Remedies } from "./doctor/remedies.ts";
 import { appManifest } from "./setup/app-manifest.ts";
 import { AppSecret } from "./setup/app-secret.ts";
 import { donePage, refusalPage, retryPage } from "./setup/pages.ts";
@@ -25,9 +24,9 @@ const setupMs = 900_000;
  */
 export const setup = command("setup", register, (error) => oneLine(problemOf(error)));
 
-async function register({ settings, connections, signal, stdout, say }: Call): Promise<number> {
+async function register({ settings, connections, signal, env, stdout, say }: Call): Promise<number> {
   const secret = new AppSecret(await connections.kubernetes(), settings.namespace || "signalman");
-  await secret.check(signal);
+  await secret.prepare(signal, () => stdout.write(`Created the namespace ${secret.namespace}.\n`));
   const { ownFetch: fetch } = await connections.http();
   const gitHub = { apiUrl: ownSite(settings).apiUrl, fetch, now: () => systemClock.now() };
   // The browser may have a proxy that this process lacks. It would then register an App whose keys cannot be fetched.
@@ -35,7 +34,7 @@ async function register({ settings, connections, signal, stdout, say }: Call): P
   const { organization, port } = settings;
   const owner = organization === "" ? "" : `/organizations/${encodeURIComponent(organization)}`;
   const appYaml = await readFile(new URL("../../app.yml", import.meta.url), "utf8");
-  const complete = completing({ settings, secret, gitHub });
+  const complete = completing({ settings, secret, gitHub, remedies: new Remedies(settings, env) });
   let last: Completed | undefined;
   const isDone = await registration(
     {
@@ -66,6 +65,7 @@ interface Registering {
   readonly settings: Settings;
   readonly secret: AppSecret;
   readonly gitHub: AnonymousAccess;
+  readonly remedies: Remedies;
 }
 
 /** How a try ended. After "again", the page asks once more, and `text` is what holds if the user gives up. */
@@ -79,7 +79,8 @@ interface Completed extends Completion {
  * Makes the function that exchanges the code and stores the keys. It can be called again, and goes on where it stopped. A call
  * cannot be cancelled: the App exists, and GitHub returns its keys only once.
  */
-function completing({ settings, secret, gitHub }: Registering): (code: string) => Promise<Completed> {
+function completing(registering: Registering): (code: string) => Promise<Completed> {
+  const { settings, secret, gitHub } = registering;
   let app: RegisteredApp | undefined;
   return async (code) => {
     try {
@@ -97,7 +98,7 @@ function completing({ settings, secret, gitHub }: Registering): (code: string) =
     }
     const installUrl = `${app.url}/installations/new`;
     const page = donePage({ name: app.name, installUrl });
-    return { page, outcome: "done", text: nextSteps(app, { settings, secret, installUrl }) };
+    return { page, outcome: "done", text: nextSteps(app, installUrl, registering) };
   };
 }
 
@@ -121,7 +122,8 @@ function variablesOf({ gheHost, gitHubApiUrl }: Settings): Readonly<Record<strin
 
 function nextSteps(
   { name, url, webhookSecret }: RegisteredApp,
-  { settings, secret, installUrl }: { settings: Settings; secret: AppSecret; installUrl: string },
+  installUrl: string,
+  { settings, secret, remedies }: Registering,
 ): string {
   const { publicUrl } = settings;
   const { namespace } = secret;
@@ -129,14 +131,12 @@ function nextSteps(
     webhookSecret === ""
       ? "GitHub did not create a webhook secret. Set one in the GitHub App's settings, and in the Secret as WEBHOOK_SECRET."
       : `Its webhooks go to ${publicUrl}. Route that URL to the Service signalman in namespace ${namespace}, port 80.`;
-  const values = { "image.repository": "YOUR-REGISTRY/signalman", ...(publicUrl !== "" && { publicUrl }) };
-  const options = [{ "--namespace": namespace, "--create-namespace": true } as const, ...helmOptions(values)];
-  const named = { "--set-string": settings.name === "" ? undefined : `name=${settings.name}` };
-  const install = shellCommand(["helm", "upgrade", { "--install": true }, "signalman", "deploy/chart", ...options, named]);
+  const values = { ...(publicUrl !== "" && { publicUrl }), ...(settings.name !== "" && { name: settings.name }) };
+  const install = remedies.install("If Signalman is not installed yet", namespace, values);
   const steps = [
     `Install it on the repositories that your GitRepos name: ${installUrl}`,
     ...(publicUrl === "" ? [] : [hooks]),
-    `If Signalman is not installed yet: ${install}`,
+    [install.message, ...install.commands].join("\n     "),
   ];
   return [
     `${oneLine(name)} is registered (${url}), and its keys are in Secret ${secret.name}. Next steps:`,

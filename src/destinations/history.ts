@@ -23,8 +23,8 @@ export const history: Destination<HistoryConfig> = {
 };
 
 const remedies: Readonly<Record<number, string>> = {
-  403: " Apply the roles from Signalman's chart, or from deploy/signalman.yaml in a clone.",
-  404: " Install its CustomResourceDefinition: kubectl apply -f deploy/crds/ (in a clone of Signalman)",
+  403: ' "signalman doctor" prints the command that restores its roles.',
+  404: " Install Signalman's CRDs.",
 };
 
 /** A refusal is retried and not parked, because nothing tells Signalman when a right or a CRD has come. */

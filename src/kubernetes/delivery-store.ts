@@ -168,7 +168,7 @@ export class KubernetesDeliveryStore implements DeliveryStore {
     if (wasThere) return { kind: "conflict", stored: null };
     return {
       kind: "failed",
-      reason: `Delivery ${keyOf(document)} cannot be created: ${refusal.message}. Install deploy/crds from a clone of Signalman.`,
+      reason: `Delivery ${keyOf(document)} cannot be created: ${refusal.message}. Install Signalman's CRDs.`,
     };
   }
 

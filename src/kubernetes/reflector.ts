@@ -280,7 +280,7 @@ function isExpired({ status, reason }: KubernetesError): boolean {
 /** The remedy for a refusal. */
 function remedy(status: number): string {
   if (status === 401) return " Check the token or certificate of the kubeconfig or ServiceAccount.";
-  if (status === 403) return " Grant get, list and watch to Signalman's ServiceAccount (deploy/ in a clone).";
-  if (status === 404) return " Install its CustomResourceDefinition (deploy/crds in a clone, or Fleet itself).";
+  if (status === 403) return " Grant get, list and watch to Signalman's ServiceAccount.";
+  if (status === 404) return " Install its CustomResourceDefinition (from Signalman's chart, or Fleet itself).";
   return "";
 }

@@ -5,8 +5,10 @@ import { shellCommand } from "../../core/text/shell-command.ts";
 import { helmOptions } from "../helm-options.ts";
 import { indented, line } from "../terminal/table.ts";
 import { widthOf } from "../terminal/width.ts";
+import { defaultNamespace } from "./choose-install.ts";
 import type { Diagnosis } from "./examine.ts";
 import { type Finding, counted, severities } from "./finding.ts";
+import { valuesWithoutGrants } from "./helm-values.ts";
 import type { Remedies } from "./remedies.ts";
 import { troubleWords } from "./troubles.ts";
 import type { Version } from "./versions.ts";
@@ -19,6 +21,8 @@ interface Showing {
   /** Infinity: nothing is cut. */
   readonly width: number;
   readonly remedies: Remedies;
+  /** The namespace of the install that the user has chosen; "" for none. */
+  readonly installNamespace: string;
 }
 
 /** The findings come first, then the fleet, and then one line with the result. A command is never wrapped. */
@@ -40,7 +44,7 @@ export function diagnosisText(diagnosis: Diagnosis, showing: Showing): string {
       { max: shownMax.workspaces, what: "workspaces", width },
     ),
     troublesText(diagnosis, showing),
-    hostsText(diagnosis, width) + valuesText(diagnosis, width),
+    hostsText(diagnosis, width) + installText(diagnosis, showing),
     line(resultOf(diagnosis), width),
   ];
   return paragraphs.filter((it) => it !== "").join("\n");
@@ -75,7 +79,7 @@ const severityWords = { error: "ERROR", warning: "WARNING", notChecked: "NOT CHE
 
 function findingText({ severity, code, message, commands }: Finding, width: number): string {
   const head = severity === "notChecked" ? `${severityWords[severity]}: ` : `${severityWords[severity]} [${code}] `;
-  return line(head + message, width) + commands.map((it) => `    ${it}\n`).join("");
+  return line(head + message, width) + commandLines(commands);
 }
 
 function workspaceText({ namespace, clusters, appsApart, gitRepos, apps }: Workspace, width: number): string {
@@ -131,17 +135,20 @@ function hostsText({ gitHosts }: Diagnosis, width: number): string {
   return hosts.length === 0 ? "" : line(`Git hosts: ${namesText(hosts, { max: shownMax.hosts, width })}`, width);
 }
 
-function valuesText({ helmValues }: Diagnosis, width: number): string {
+function installText({ helmValues }: Diagnosis, { width, remedies, installNamespace }: Showing): string {
   if (helmValues === null) return "";
-  if (helmValues.length === 0) return "This fleet needs no other Helm values than those of the README's install.\n";
-  const parts = helmValues.map(
-    ({ values, why }) =>
-      indented(why, width) +
-      helmOptions(values)
-        .map((it) => `    ${shellCommand([it])}\n`)
-        .join(""),
+  const needed = helmValues.map(
+    ({ values, why }) => indented(why, width) + commandLines(helmOptions(values).map((it) => shellCommand([it]))),
   );
-  return `Add these Helm values to the README's install.\n${parts.join("")}`;
+  const hasGrants = helmValues.some((it) => "repositoryPolicy" in it.values);
+  const opening = `To install Signalman${hasGrants ? " without the grants" : ""}`;
+  const { message, commands } = remedies.install(opening, installNamespace || defaultNamespace, valuesWithoutGrants(helmValues));
+  const values = needed.length === 0 ? "" : `This fleet needs these Helm values.\n${needed.join("")}`;
+  return values + line(message, width) + commandLines(commands);
+}
+
+function commandLines(commands: readonly string[]): string {
+  return commands.map((it) => `    ${it}\n`).join("");
 }
 
 function resultOf({ findings, signalman }: Diagnosis): string {

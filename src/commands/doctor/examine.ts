@@ -66,7 +66,9 @@ export async function examine(examining: Examining): Promise<Diagnosis> {
   const findings = [
     ...versions.findings,
     ...running.findings,
-    ...(isInstalled && hasOwnKinds ? await installFindings({ survey, fleet, reader, remedies, install, running }) : []),
+    ...(isInstalled && hasOwnKinds
+      ? await installFindings({ survey, fleet, reader, remedies, install, running, helmValues })
+      : []),
     ...intervalFindings(checkins, { install, remedies, fleetNamespace: versions.fleetNamespace }),
     ...productionByDefault(survey, remedies),
     ...chosen.findings,
@@ -109,6 +111,7 @@ interface Installed extends Pick<Examining, "reader" | "remedies"> {
   readonly fleet: ReadFleet;
   readonly install: Install | null;
   readonly running: Running;
+  readonly helmValues: readonly NeededValues[];
 }
 
 async function installFindings(sources: Installed): Promise<readonly Finding[]> {

@@ -27,7 +27,7 @@ export interface Finding {
   readonly code: string;
   /** What is wrong, and what to do. It may quote untrusted names, and never quotes a secret. */
   readonly message: string;
-  /** Lines for a POSIX shell in a clone of Signalman, in the order in which they are run. */
+  /** Lines for a POSIX shell, in the order in which they are run. */
   readonly commands: readonly ShellCommand[];
   /** The Notifications whose conditions would say the same, by `keyOf`. */
   readonly explains?: readonly string[];

@@ -15,7 +15,7 @@ export interface NeededValues {
   readonly why: string;
 }
 
-/** The values that these GitRepos need beside the README's install. `checkinIntervalMs` is Fleet's, if it is known. */
+/** The values that these GitRepos need beside the recommended settings. `checkinIntervalMs` is Fleet's, if it is known. */
 export async function readNeededValues(
   reader: UserReader,
   gitRepos: readonly GitRepoRecord[],
@@ -48,6 +48,11 @@ export async function readNeededValues(
       },
   ];
   return needed.filter((it) => it !== false);
+}
+
+/** The values for a printed command. A grant needs the admin's judgement, so it has a finding of its own after the install. */
+export function valuesWithoutGrants(needed: readonly NeededValues[]): HelmValues {
+  return Object.fromEntries(needed.flatMap((it) => Object.entries(it.values)).filter(([path]) => path !== "repositoryPolicy"));
 }
 
 /** The chart rejects a namespace that does not exist. One that the user may not get counts as existing. */

@@ -6,7 +6,8 @@ import type { Remedies, Remedy } from "./remedies.ts";
 
 /** Why a Pod of Signalman will not run by waiting. */
 export interface PodTrouble {
-  readonly kind: "image" | "exit" | "other";
+  readonly kind: "image" | "exit" | "rejected" | "other";
+  /** "" if the Pod was rejected. */
   readonly pod: string;
   /** A whole sentence. */
   readonly text: string;
@@ -14,6 +15,11 @@ export interface PodTrouble {
 
 const imageReasons: ReadonlySet<string> = new Set(["ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName"]);
 const quotedMax = 300;
+
+/** null if Kubernetes creates the Pods of this Deployment. */
+export function rejectionOf({ podRejection }: InstalledShard): PodTrouble | null {
+  return podRejection === "" ? null : { kind: "rejected", pod: "", text: `Kubernetes rejects its Pod: ${quoted(podRejection)}` };
+}
 
 /** null for a Pod that is ready, is starting or is being deleted. */
 export function troubleOf({ metadata, status }: RawObject): PodTrouble | null {
@@ -52,6 +58,11 @@ export function podRemedy(
   { install, shard, remedies }: { install: Install; shard: InstalledShard; remedies: Remedies },
 ): Remedy {
   const namespace = { "--namespace": install.namespace };
+  if (kind === "rejected")
+    return {
+      message: "For a policy, set the chart's value for what it requires, such as podLabels or securityContext.",
+      commands: [],
+    };
   if (kind !== "image") {
     const args =
       kind === "exit" ? ["logs", pod, namespace, { "--previous": true } as const] : ["describe", "pod", pod, namespace];

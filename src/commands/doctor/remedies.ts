@@ -1,6 +1,7 @@
 import { type Argument, type Options, type ShellCommand, pipeCommands, shellCommand } from "../../core/text/shell-command.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
 import type { Settings } from "../../settings/settings.ts";
+import { pathOf, programName, readPublishedChart } from "../distribution.ts";
 import { type HelmValues, helmOptions } from "../helm-options.ts";
 import type { Invocation } from "../invocation.ts";
 import type { Finding } from "./finding.ts";
@@ -11,11 +12,15 @@ export type Remedy = Pick<Finding, "message" | "commands">;
 export class Remedies {
   readonly #kubeconfig: Options;
   readonly #context: string | undefined;
+  readonly #program: string;
+  readonly #publishedChart = readPublishedChart();
+  readonly #chart = this.#publishedChart ?? pathOf("deploy/chart");
 
   constructor({ kubeconfig, kubeContext }: Pick<Settings, "kubeconfig" | "kubeContext">, env: Invocation["env"]) {
     const isInherited = kubeconfig === "" || kubeconfig === env["KUBECONFIG"];
     this.#kubeconfig = isInherited ? {} : { "--kubeconfig": kubeconfig };
     this.#context = kubeContext || undefined;
+    this.#program = programName(env);
   }
 
   kubectl(...args: readonly Argument[]): ShellCommand {
@@ -28,7 +33,7 @@ export class Remedies {
 
   /** `env` has assignments, such as `GHE_HOST=github.example.com`. */
   signalman(args: readonly Argument[], env: readonly string[] = []): ShellCommand {
-    const program = [...(env.length === 0 ? [] : ["env", ...env]), "bin/signalman"];
+    const program = [...(env.length === 0 ? [] : ["env", ...env]), this.#program];
     return shellCommand([...program, ...args, this.#kubeconfig, { "--context": this.#context }]);
   }
 
@@ -39,19 +44,48 @@ export class Remedies {
   }
 
   /**
+   * Installs the chart with the recommended settings. A release may already exist, and then keeps its values.
+   * `message` is the start of a sentence, such as "To install Signalman".
+   */
+  install(message: string, namespace: string, values: HelmValues): Remedy {
+    const needsImage = this.#publishedChart === null;
+    const command = this.helm(
+      "upgrade",
+      { "--install": true },
+      "signalman",
+      this.#chart,
+      { "--namespace": namespace, "--create-namespace": true, "--reset-then-reuse-values": true, "--wait": true },
+      { "--set": needsImage ? { prefix: "image.repository=", variable: "IMAGE" } : undefined },
+      ...helmOptions({ recommended: "byApp", ...values }),
+    );
+    return {
+      message: `${message}, ${needsImage ? "put the repository of your image into IMAGE, and " : ""}run:`,
+      commands: [command],
+    };
+  }
+
+  /**
    * Changes these values and keeps all others. It also restores the chart's objects that were deleted or changed by hand.
-   * Fleet would undo the command, so an install from git gets the values instead. `inputs` are values that the user supplies.
+   * Fleet would undo the command, so an install from git gets the values instead. So does a subchart, because the command would
+   * replace its parent chart. `inputs` are values that the user supplies.
    */
   upgrade(install: Install, { message, values = {}, inputs = [] }: Upgrade): Remedy {
+    const listed = Object.entries(values).map(([path, value]) => `${path}: ${JSON.stringify(value)}`);
+    const change = `change ${install.isSubchart ? "the subchart's" : "its"} Helm values`;
     if (install.isFromGit) {
-      const listed = Object.entries(values).map(([path, value]) => `${path}: ${JSON.stringify(value)}`);
-      const change = listed.length > 0 ? `change its Helm values in git (${listed.join(", ")})` : "do that through its GitRepo";
-      return { message: `${message} Fleet deploys Signalman, so ${change}.`, commands: [] };
+      const remedy = listed.length > 0 ? `${change} in git (${listed.join(", ")})` : "do that through its GitRepo";
+      return { message: `${message} Fleet deploys Signalman, so ${remedy}.`, commands: [] };
+    }
+    if (install.isSubchart) {
+      const remedy = listed.length > 0 ? `${change} (${listed.join(", ")})` : "upgrade that with its own chart";
+      return { message: `${message} Signalman is part of the release ${install.release}, so ${remedy}.`, commands: [] };
     }
     const options = { "--namespace": install.namespace, "--reset-then-reuse-values": true, "--wait": true } as const;
+    // Server-side apply fails on a field that was changed by hand. Helm 3 needs no option for that, and rejects this one.
+    const mode: Options = install.isByHelm4 ? { "--server-side=false": true } : {};
     return {
       message,
-      commands: [this.helm("upgrade", install.release, "deploy/chart", options, ...helmOptions(values), ...inputs)],
+      commands: [this.helm("upgrade", install.release, this.#chart, options, mode, ...helmOptions(values), ...inputs)],
     };
   }
 

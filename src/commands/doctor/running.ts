@@ -7,11 +7,11 @@ import { neededRights, rightText } from "../../kubernetes/requirements.ts";
 import { resources } from "../../kubernetes/resources.ts";
 import { duration } from "../explain/duration.ts";
 import { unseenMs } from "../history-writers.ts";
-import { helmOptions } from "../helm-options.ts";
+import { pathOf } from "../distribution.ts";
 import { type Chosen, defaultNamespace } from "./choose-install.ts";
 import { type Finding, notChecked } from "./finding.ts";
-import type { NeededValues } from "./helm-values.ts";
-import { podRemedy, troubleOf } from "./pod-trouble.ts";
+import { type NeededValues, valuesWithoutGrants } from "./helm-values.ts";
+import { podRemedy, rejectionOf, troubleOf } from "./pod-trouble.ts";
 import type { Remedies, Remedy } from "./remedies.ts";
 import { hasStatus } from "../../kubernetes/kubernetes-error.ts";
 
@@ -106,23 +106,9 @@ export async function checkRunning(sources: Sources): Promise<Running> {
 
 /** The namespace is never that of a Lease, which a tenant can write. */
 function reinstall(stopped: string, { remedies, installNamespace, helmValues }: Sources): Remedy {
-  // A grant needs the admin's judgement, so it has a finding of its own after the install.
-  const values = helmValues.flatMap((it) => ("repositoryPolicy" in it.values ? [] : helmOptions(it.values)));
-  const command = remedies.helm(
-    "upgrade",
-    { "--install": true },
-    "signalman",
-    "deploy/chart",
-    { "--namespace": installNamespace || defaultNamespace, "--create-namespace": true, "--wait": true },
-    // The release may still exist, and must not lose its values.
-    { "--reset-then-reuse-values": true },
-    { "--set": { prefix: "image.repository=", variable: "IMAGE" } },
-    { "--set": "recommended=byApp" },
-    ...values,
-  );
   const place = installNamespace === "" ? "the cluster" : `the namespace ${installNamespace}`;
-  const message = `${stopped}, and ${place} has no Deployment of it. Put the repository of your image into IMAGE, and install it.`;
-  return { message, commands: [command] };
+  const message = `${stopped}, and ${place} has no Deployment of it. To install it`;
+  return remedies.install(message, installNamespace || defaultNamespace, valuesWithoutGrants(helmValues));
 }
 
 function notRunning(remedy: Remedy): Finding {
@@ -147,9 +133,9 @@ async function shardFindings(
   // For a moment of each update nobody holds the Lease, and a replica that is ready takes it.
   const isRunning = lease !== undefined && now - lease.renewedMs < unseenMs && (lease.isHeld || shard.readyReplicas > 0);
   const pods = await reader.list(resources.pods, { namespace, labelSelector: shard.podSelector });
-  const [trouble] = pods === forbidden ? [] : pods.flatMap((it) => troubleOf(it) ?? []);
+  const trouble = rejectionOf(shard) ?? (pods === forbidden ? null : pods.map(troubleOf).find(Boolean));
   const logs = remedies.kubectl("logs", ...deployment, { "--all-pods": true, "--tail": "20" });
-  if (trouble === undefined)
+  if (!trouble)
     return isRunning
       ? []
       : [notRunning({ message: `${stopped}. If it is not just starting, its log says why:`, commands: [logs] })];
@@ -166,14 +152,14 @@ async function rightsFindings(install: Install, remedies: Remedies): Promise<rea
   if (lacked.length === 0)
     return answers.includes(forbidden) ? [notChecked("Signalman's permissions", "read its roles and their bindings")] : [];
   const message = `Signalman lacks permission to ${listNames(lacked, 0, 2)}. Apply its roles again.`;
-  const commands = [remedies.kubectl("auth", "reconcile", { "--filename": "deploy/signalman.yaml" })];
+  const commands = [remedies.kubectl("auth", "reconcile", { "--filename": pathOf("deploy/signalman.yaml") })];
   const remedy = install.release === "" ? { message, commands } : remedies.upgrade(install, { message });
   return [{ severity: "error", code: "MissingPermission", ...remedy }];
 }
 
 function withoutCrds(install: Install, remedies: Remedies): Finding {
   const message = "The cluster lacks Signalman's CRDs, and so has no Notification either. Install them again.";
-  const commands = [remedies.kubectl("apply", { "--filename": "deploy/crds/" })];
+  const commands = [remedies.kubectl("apply", { "--filename": pathOf("deploy/crds") })];
   const remedy = install.release === "" ? { message, commands } : remedies.upgrade(install, { message });
   return { severity: "error", code: "KindMissing", ...remedy };
 }

@@ -7,9 +7,10 @@ import { isMutedFor } from "../../core/notification/rule.ts";
 import type { CoreState } from "../../core/state/core-state.ts";
 import { keyOf } from "../../core/state/notification-set.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
+import { pathOf } from "../distribution.ts";
 import { type Finding, counted } from "./finding.ts";
 import { grantsFor } from "./grants.ts";
-import { isShardName } from "./helm-values.ts";
+import { type NeededValues, isShardName } from "./helm-values.ts";
 import type { Remedies } from "./remedies.ts";
 import { type Survey, fullNameOf } from "./survey.ts";
 
@@ -17,6 +18,7 @@ interface Sources {
   readonly survey: Survey;
   readonly remedies: Remedies;
   readonly install: Install | null;
+  readonly helmValues: readonly NeededValues[];
 }
 
 /** The GitRepos that nothing reports, in one finding for each reason. A history alone tells nobody. */
@@ -60,12 +62,16 @@ function unreported(message: string, commands: Finding["commands"]): Finding {
   return { severity: "warning", code: "Unreported", message, commands };
 }
 
-function noNotification({ install, remedies }: Sources): Finding {
+function noNotification({ install, remedies, helmValues }: Sources): Finding {
   const message = "There is no Notification, so nothing is reported. Create one for statuses and comments.";
+  // No Notification can depend on the chart's old defaults, so this is the time to leave them.
+  const secrets = helmValues.find((it) => "secrets.namespaces" in it.values);
+  const recommended = install?.settings.requireSecretLabel ? {} : { recommended: "byApp", ...secrets?.values };
+  const manifest = pathOf("overlays/recommended/cluster-notification.yaml");
   const remedy =
     install !== null && install.release !== ""
-      ? remedies.upgrade(install, { message, values: { "clusterNotification.enabled": true } })
-      : { message, commands: [remedies.kubectl("apply", { "--filename": "deploy/example-notification.yaml" })] };
+      ? remedies.upgrade(install, { message, values: { ...recommended, "clusterNotification.enabled": true } })
+      : { message, commands: [remedies.kubectl("apply", { "--filename": manifest })] };
   return { severity: "error", code: "Unreported", ...remedy };
 }
 

@@ -2,6 +2,7 @@ import { shellCommand } from "../../core/text/shell-command.ts";
 import type { RegisteredApp } from "../../hosts/github/convert-manifest.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { KubernetesError, hasStatus } from "../../kubernetes/kubernetes-error.ts";
+import { tryList } from "../../kubernetes/list-each.ts";
 import { resourcePath } from "../../kubernetes/resource-path.ts";
 import { resources } from "../../kubernetes/resources.ts";
 
@@ -23,13 +24,34 @@ export class AppSecret {
     this.name = `${namespace}/${secretName}`;
   }
 
-  /** Throws if a dry run cannot create the Secret. Call it before registering, because GitHub returns the keys only once. */
-  async check(signal: AbortSignal): Promise<void> {
+  /**
+   * Creates the namespace if it is missing, and throws if a dry run cannot create the Secret. Call it before registering, because
+   * GitHub returns the keys only once.
+   */
+  async prepare(signal: AbortSignal, onNewNamespace: () => void): Promise<void> {
+    const dryRun = () => this.#create({ APP_ID: "0" }, { signal, query: { dryRun: "All" } });
     try {
-      await this.#create({ APP_ID: "0" }, { signal, query: { dryRun: "All" } });
+      await dryRun().catch(async (error: unknown) => {
+        if (!hasStatus(error, 404) || !(await this.#createNamespace(signal))) throw error;
+        onNewNamespace();
+        await dryRun();
+      });
     } catch (error) {
       const refusal = this.#refusal(error);
       throw refusal === "" ? error : new Error(refusal, { cause: error });
+    }
+  }
+
+  /** False if the user may not create it, or if the cluster has no Fleet: the kubeconfig then probably names the wrong cluster. */
+  async #createNamespace(signal: AbortSignal): Promise<boolean> {
+    const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: this.namespace } };
+    try {
+      await tryList(this.#client, resources.gitRepos, signal);
+      await this.#client.create(resourcePath(resources.namespaces, {}), namespace, { signal });
+      return true;
+    } catch (error) {
+      if (hasStatus(error, 403) || hasStatus(error, 404)) return false;
+      throw error;
     }
   }
 
@@ -72,7 +94,8 @@ export class AppSecret {
       return `Secret ${this.name} already exists, and its keys may be in use. Keep it, or remove it first: ${remove}`;
     }
     const create = shellCommand(["kubectl", "create", "namespace", namespace]);
-    if (status === 404) return `there is no namespace ${namespace}. Create it: ${create}`;
+    if (status === 404)
+      return `there is no namespace ${namespace}. If Fleet's controllers run in this cluster, create it: ${create}`;
     if (status === 403) return `you may not create Secret ${this.name}. Ask for "create" on secrets in namespace ${namespace}`;
     return "";
   }

@@ -1,3 +1,4 @@
+import { shellCommand } from "../text/shell-command.ts";
 import type { Repository } from "../git/relation.ts";
 import type { Site } from "./host.ts";
 import type { HostName } from "./hosts.ts";
@@ -23,8 +24,8 @@ export function notOnServerText({ host }: Repository, { name, site }: { name: Ho
 }
 
 /** The recipe for a host that has no destination of its own. These are known by their hosts, and on a company's own server by their paths. */
-export function recipeFor({ host, owner }: Repository): { readonly title: string; readonly file: string } | null {
-  const recipe = (title: string, name: string) => ({ title, file: `docs/recipes/${name}.yaml` });
+export function recipeFor({ host, owner }: Repository): { readonly title: string; readonly name: string } | null {
+  const recipe = (title: string, name: string) => ({ title, name });
   if (/(?:^|\.)(?:dev\.azure|visualstudio)\.com$/.test(host) || /(?:^|\/)_git$/.test(owner))
     return recipe("Azure DevOps", "azure-devops");
   if (/(?:^|\.)bitbucket\.org$/.test(host)) return recipe("Bitbucket Cloud", "bitbucket-cloud");
@@ -34,6 +35,7 @@ export function recipeFor({ host, owner }: Repository): { readonly title: string
 
 function remedyFor(repository: Repository): string {
   const recipe = recipeFor(repository);
-  if (recipe !== null) return `For a status on ${recipe.title}, use the recipe ${recipe.file}`;
-  return "If that is its name for SSH, set GHE_SSH_HOST, or sshHost beside apiUrl. For other hosts use a gitea or gitlab destination, or docs/recipes for Azure DevOps and Bitbucket";
+  if (recipe !== null)
+    return `For a status on ${recipe.title}, use the recipe that this prints: ${shellCommand(["signalman", "recipe", recipe.name])}`;
+  return "If that is its name for SSH, set GHE_SSH_HOST, or sshHost beside apiUrl. For other hosts use a gitea or gitlab destination, or a recipe for Azure DevOps and Bitbucket";
 }

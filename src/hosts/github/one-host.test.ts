@@ -3,13 +3,13 @@ import { parseRepository } from "../../core/git/parse-repository.ts";
 import { checkHost } from "./one-host.ts";
 
 test.each([
-  ["https://dev.azure.com/acme/web/_git/shop", "docs/recipes/azure-devops.yaml"],
-  ["git@ssh.dev.azure.com:v3/acme/web/shop", "docs/recipes/azure-devops.yaml"],
-  ["acme@vs-ssh.visualstudio.com:v3/acme/web/shop", "docs/recipes/azure-devops.yaml"],
-  ["https://code.example.com/tfs/acme/web/_git/shop", "docs/recipes/azure-devops.yaml"],
-  ["git@bitbucket.org:acme/shop.git", "docs/recipes/bitbucket-cloud.yaml"],
-  ["https://code.example.com/scm/web/shop.git", "docs/recipes/bitbucket-data-center.yaml"],
-  ["ssh://git@bitbucket.example.com:7999/web/shop.git", "docs/recipes/bitbucket-data-center.yaml"],
+  ["https://dev.azure.com/acme/web/_git/shop", "signalman recipe azure-devops"],
+  ["git@ssh.dev.azure.com:v3/acme/web/shop", "signalman recipe azure-devops"],
+  ["acme@vs-ssh.visualstudio.com:v3/acme/web/shop", "signalman recipe azure-devops"],
+  ["https://code.example.com/tfs/acme/web/_git/shop", "signalman recipe azure-devops"],
+  ["git@bitbucket.org:acme/shop.git", "signalman recipe bitbucket-cloud"],
+  ["https://code.example.com/scm/web/shop.git", "signalman recipe bitbucket-data-center"],
+  ["ssh://git@bitbucket.example.com:7999/web/shop.git", "signalman recipe bitbucket-data-center"],
   ["ssh://git@code.example.com:7999/web/shop.git", /GHE_SSH_HOST.*docs\/recipes for Azure DevOps and Bitbucket/],
 ])("a github destination for %s is pointed to %s", (repo, remedy) => {
   expect(() => checkHost(parseRepository(repo)!, new Set(["github.com"]))).toThrow(remedy);

@@ -18,6 +18,8 @@ export interface InstalledShard {
   readonly replicas: number;
   readonly readyReplicas: number;
   readonly podSelector: string;
+  /** Why Kubernetes does not create its Pods, such as the error of an admission policy. "" if it does. */
+  readonly podRejection: string;
 }
 
 /** Signalman as its Deployments describe it, whether or not it runs. It holds no credential. */
@@ -27,6 +29,10 @@ export interface Install {
   readonly release: string;
   /** True if Fleet deploys it, and would undo a change by hand. */
   readonly isFromGit: boolean;
+  /** True if the release is of another chart, which includes Signalman's. */
+  readonly isSubchart: boolean;
+  /** True if Helm has used server-side apply on it, which Helm 3 cannot. */
+  readonly isByHelm4: boolean;
   readonly serviceAccount: string;
   readonly shards: readonly InstalledShard[];
   readonly settings: Pick<Settings, "name" | "requireSecretLabel" | "appMetrics" | "repositoryPolicy" | "agentCheckinIntervalMs">;
@@ -63,8 +69,11 @@ function installOf(reader: UserReader, watchers: readonly Awaited<ReturnType<typ
   const [source] = listOf(containerOf(object)["envFrom"]);
   const { name, requireSecretLabel, appMetrics, repositoryPolicy, agentCheckinIntervalMs, appId, gitHubToken } = settings;
   const secretName = nameOf(objectOf(objectOf(source)["secretRef"])["name"]);
+  const { annotations, managedFields } = objectOf(object["metadata"]);
   return {
     ...managerOf(object),
+    isSubchart: "signalman.dev/subchart" in objectOf(annotations),
+    isByHelm4: listOf(managedFields).some((it) => objectOf(it)["manager"] === "helm" && objectOf(it)["operation"] === "Apply"),
     namespace,
     serviceAccount,
     shards: watchers.map((it) => shardOf(it.object, it.settings.shardId)),
@@ -84,12 +93,15 @@ async function readDeployment(reader: UserReader, object: RawObject) {
 function shardOf({ metadata, spec, status }: RawObject, shard: string): InstalledShard {
   const { replicas = 1, selector } = objectOf(spec);
   const labels = Object.entries(objectOf(objectOf(selector)["matchLabels"]));
+  const conditions = listOf(objectOf(status)["conditions"]).map(objectOf);
+  const rejection = conditions.find((it) => it["reason"] === "FailedCreate")?.["message"];
   return {
     shard,
     deployment: nameOf(objectOf(metadata)["name"]),
     replicas: numberOf(replicas),
     readyReplicas: numberOf(objectOf(status)["readyReplicas"]),
     podSelector: labels.map(([key, value]) => `${key}=${nameOf(value)}`).join(),
+    podRejection: typeof rejection === "string" ? rejection : "",
   };
 }
 
