@@ -15,6 +15,7 @@ COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY app.yml tsconfig.json ./
 COPY bin/node-flags bin/
+COPY docs/recipes/ docs/recipes/
 COPY scripts/ scripts/
 COPY src/ src/
 COPY simulator/ simulator/

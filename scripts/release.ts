@@ -21,13 +21,29 @@ function run(program: string, args: readonly string[], input = ""): void {
   if (status !== 0) fail(`"${[program, ...args].join(" ")}" ended with ${error?.message ?? status}.`);
 }
 
-/** The npm package. Its manifest names no libraries, because they are bundled, and no scripts, because it has no source. */
-function buildPackage(): void {
+interface Addresses {
+  /** The two parts of the image's repository. */
+  readonly registry: string;
+  readonly path: string;
+  /** Where the release workflow pushes the chart. undefined if the repository names no registry. */
+  readonly chart: string | undefined;
+}
+
+function addressesOf(repository: string): Addresses {
+  const [, registry = "", path = repository] = /^([^/]*[.:][^/]*)\/(.+)$/.exec(repository) ?? [];
+  return { registry, path, chart: registry === "" ? undefined : `oci://${repository}/charts/signalman:${version}` };
+}
+
+/**
+ * The npm package. Its manifest names no libraries, because they are bundled, and no scripts, because it has no source.
+ * `setup` and `doctor` print commands for its `chart`.
+ */
+function buildPackage(chart: string | undefined): void {
   run(process.execPath, ["scripts/build.ts"]);
   const copy = "release/package";
   for (const path of [...manifest.files, "LICENSE", "README.md"]) cpSync(path, `${copy}/${path}`, { recursive: true });
   const { name, description, license, bin, type, engines } = manifest;
-  const packed = { name, version, private: true, description, license, bin, type, engines };
+  const packed = { name, version, private: true, description, license, bin, type, engines, chart };
   writeFileSync(`${copy}/package.json`, `${JSON.stringify(packed, null, 2)}\n`);
   run("npm", ["pack", `./${copy}`, "--loglevel=warn", "--pack-destination=release"]);
   rmSync(copy, { recursive: true });
@@ -40,15 +56,16 @@ function buildActions(): void {
   run("tar", ["-czf", `release/signalman-actions-${version}.tgz`, "--null", "-T", "-"], files);
 }
 
-function buildChart(helm: string, repository: string): void {
+function buildChart(helm: string, { registry, path, chart }: Addresses): void {
   const copy = "release/chart";
   cpSync("deploy/chart", copy, { recursive: true });
   const values = parseDocument(readFileSync(`${copy}/values.yaml`, "utf8"));
   // The host has a value of its own, so that Rancher's systemDefaultRegistry can replace it.
-  const [, registry = "", path = repository] = /^([^/]*[.:][^/]*)\/(.+)$/.exec(repository) ?? [];
   values.setIn(["image", "registry"], registry);
   values.setIn(["image", "repository"], path);
   writeFileSync(`${copy}/values.yaml`, values.toString());
+  const readme = readFileSync(`${copy}/README.md`, "utf8");
+  writeFileSync(`${copy}/README.md`, readme.replace(" deploy/chart ", ` ${chart ?? `signalman-chart-${version}.tgz`} `));
   run(helm, ["package", copy, `--version=${version}`, `--app-version=${version}`, `--destination=${copy}`]);
   // Helm's name for the file is the same as npm's for the package.
   cpSync(`${copy}/signalman-${version}.tgz`, `release/signalman-chart-${version}.tgz`);
@@ -83,9 +100,10 @@ const builder =
 process.chdir(dirname(import.meta.dirname));
 rmSync("release", { recursive: true, force: true });
 mkdirSync("release");
-buildPackage();
+const addresses = addressesOf(repository);
+buildPackage(addresses.chart);
 buildActions();
-buildChart(helm, repository);
+buildChart(helm, addresses);
 buildImages(builder, repository);
 const sums = readdirSync("release").map((name) => `${hash("sha256", readFileSync(`release/${name}`))}  ${name}\n`);
 writeFileSync("release/SHA256SUMS", sums.join(""));
