@@ -210,7 +210,5 @@ test("11: a tenant has a Deployment with Signalman's label", async () => {
 });
 
 test("Operating begins with it", async () => {
-  expect(await new Reader("docs/guide/operating.md", "Operating").runs("bin/signalman doctor")).toContain(
-    "0 errors, 0 warnings.",
-  );
+  expect(await new Reader("docs/guide/operating.md", "Operating").runs("signalman doctor")).toContain("0 errors, 0 warnings.");
 });

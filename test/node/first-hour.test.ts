@@ -58,10 +58,11 @@ test("the page leads from the README's install to a status and a comment", async
   await readme.runs("bin/signalman setup");
   stage.github.install("acme/shop");
   await readme.runs("helm upgrade --install");
-  page.skips("npm run demo");
+  // release.test.ts follows the page's own install.
+  for (const command of ["npm run demo", "npm install", "signalman setup", "helm upgrade"]) page.skips(command);
   await page.runs("kubectl wait");
   firstCommit = await merge(1);
-  expect(await page.runs("bin/signalman explain")).toContain(firstCommit.slice(0, 7));
+  expect(await page.runs("signalman explain")).toContain(firstCommit.slice(0, 7));
 });
 
 test("it leads on to a Slack message, with a tenant's rights for the Notification", async () => {
@@ -74,9 +75,9 @@ test("it leads on to a Slack message, with a tenant's rights for the Notificatio
   expect(chat()).toEqual([expect.stringContaining(String(shownMessage))]);
   // Kubernetes' client for Node impersonates a user without the groups, so the same role is bound to the user for a moment.
   await shell(`kubectl create rolebinding tenant --namespace=${workspace} --clusterrole=signalman-editor --user=tenant`);
-  expect(await page.runs("bin/signalman status", { KUBECONFIG: tenant })).toContain("shop");
+  expect(await page.runs("signalman status", { KUBECONFIG: tenant })).toContain("shop");
   await shell(`kubectl delete rolebinding tenant --namespace=${workspace}`);
-  expect(await page.runs("bin/signalman doctor")).toContain("0 errors");
+  expect(await page.runs("signalman doctor")).toContain("0 errors");
   expect(await refusal(`KUBECONFIG=${tenant} bin/signalman doctor -n ${workspace}`)).toContain(
     "Whether all can arrive is not known",
   );

@@ -21,13 +21,14 @@ let applied = "";
 
 /**
  * Runs Helm as Fleet's agent does: a dry run first, always with all values, and again after an error.
- * It skips the values that it has last applied. Only PagerDuty's address is added.
+ * It skips the values that it has last applied. The chart is a clone's, so its image is added, and so is PagerDuty's address.
  */
 async function deploy(values: object): Promise<void> {
   const input = JSON.stringify(values);
   const pager = `--set 'notifications[1].spec.destinations[0].webhook.url=${stage.receiverUrl}/pagerduty'`;
+  const image = "--set image.repository=registry.example.com/signalman";
   const wait = helm.timeoutSeconds === undefined ? "" : `--wait --timeout=${helm.timeoutSeconds}s`;
-  const release = `${helm.releaseName} deploy/chart --namespace=${defaultNamespace} ${wait} --take-ownership`;
+  const release = `${helm.releaseName} deploy/chart --namespace=${defaultNamespace} ${wait} --take-ownership ${image}`;
   for (let tries = 1; applied !== input; tries += 1) {
     try {
       for (const dryRun of ["server", "none"])
@@ -55,6 +56,7 @@ test("the values install on a cluster without the CRDs, and the notes miss nothi
   await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: "fleet-local" } });
   await shell("kubectl apply --dry-run=server --filename=-", { input: markedYaml("gitrepo") });
   await deploy(helm.values);
+  guide.skips("--server-side=false");
   expect(await guide.runs("helm get notes")).toMatch(
     /The next commit that Fleet deploys is reported.*deployments.*pagerduty.*slack/s,
   );

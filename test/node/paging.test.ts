@@ -1,10 +1,10 @@
-import { mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { readDocuments } from "../repository/docs/markdown.ts";
 import { until } from "../e2e/until.ts";
-import { refusal, root, shell, workspace } from "./cluster.ts";
+import { refusal, shell, workspace } from "./cluster.ts";
 import { Reader } from "./reader.ts";
 import { Stage } from "./stage.ts";
 
@@ -20,7 +20,6 @@ beforeAll(async () => {
   await stage.fleet.commit("shop");
   stage.fleet.addGitRepo("shop");
   folder = await mkdtemp(join(tmpdir(), "signalman-reader-"));
-  for (const name of ["bin", "node_modules", "src"]) await symlink(join(root, name), join(folder, name));
 });
 afterAll(async () => {
   await stage?.stop();
@@ -36,7 +35,7 @@ test("the trial reaches Slack with the words that the page shows", async () => {
   await readme.runs("bin/signalman setup");
   stage.github.install("acme/shop");
   await readme.runs("helm upgrade --install");
-  await new Reader(file, "Chat and paging", { SLACK_URL: `${stage.receiverUrl}/slack` }).runs("bin/signalman send");
+  await new Reader(file, "Chat and paging", { SLACK_URL: `${stage.receiverUrl}/slack` }).runs("signalman send");
 
   const [firstLine = "?"] = blocks.find(({ info }) => info === "text")?.text.split("\n") ?? [];
   expect(bodiesAt("/slack")).toEqual([expect.stringContaining(firstLine)]);
@@ -55,7 +54,7 @@ test("the trial opens an alert, and resolves it", async () => {
   await shell(`kubectl label clusters.fleet.cattle.io lisbon -n ${workspace} management.cattle.io/cluster-display-name=lisbon`);
   await page.runs("kubectl label clusters");
   await page.runs("kubectl create secret");
-  await page.runs("bin/signalman send");
+  await page.runs("signalman send");
   expect(pages().map((it) => it.event_action)).toEqual(["trigger", "resolve"]);
   expect(pages()[1]?.dedup_key).toBe(pages()[0]?.dedup_key);
   await shell(`kubectl wait notification/pagerduty --namespace=${workspace} --for=condition=Ready`);

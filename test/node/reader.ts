@@ -13,6 +13,8 @@ export class Reader {
   readonly #env: Readonly<Record<string, string>>;
   /** Where the commands run. A reader who saves files needs another folder than the clone. */
   folder = root;
+  /** Replaces a block's placeholders, as the reader would. */
+  fillIn = (block: string) => block;
 
   constructor(file: string, heading: string, env: Readonly<Record<string, string>> = {}) {
     this.#section = `${file}, "${heading}"`;
@@ -24,7 +26,7 @@ export class Reader {
   async runs(subject: string, env: Readonly<Record<string, string>> = {}): Promise<string> {
     const block = this.#blocks.shift() ?? "";
     expect(block, `the next command of ${this.#section}`).toContain(subject);
-    return await runTyped(block, { folder: this.folder, env: { ...this.#env, ...env } });
+    return await runTyped(this.fillIn(block), { folder: this.folder, env: { ...this.#env, ...env } });
   }
 
   /** Passes over the next block, which must contain `subject`. It is for a command that needs no cluster and has its own tests. */
@@ -38,16 +40,19 @@ export class Reader {
   }
 }
 
-/** Runs commands as a person types them, and opens a page that one of them prints. Returns their output. */
+/**
+ * Runs commands as a person types them, and opens a page that one of them prints. Returns their output.
+ * Unless `env` replaces them, PATH and CHART are those that the README gives for a clone.
+ */
 export async function runTyped(
   block: string,
   { folder = root, env }: { folder?: string; env: Readonly<Record<string, string>> },
 ): Promise<string> {
-  const path = [join(import.meta.dirname, "bin"), process.env["PATH"]].join(":");
+  const path = [join(import.meta.dirname, "bin"), join(root, "bin"), process.env["PATH"]].join(":");
   const child = spawn("bash", ["-euo", "pipefail", "-c", block], {
     cwd: folder,
     timeout: commandMs,
-    env: { ...process.env, ...env, PATH: path },
+    env: { ...process.env, PATH: path, CHART: "deploy/chart", ...env },
   });
   let printed = "";
   let page = "";

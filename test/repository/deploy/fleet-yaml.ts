@@ -5,7 +5,8 @@ interface FleetYaml {
   readonly defaultNamespace: string;
   readonly helm: {
     readonly releaseName: string;
-    readonly chart: string;
+    readonly repo: string;
+    readonly version: string;
     readonly timeoutSeconds?: number;
     readonly values: { readonly notifications: readonly object[] };
   };

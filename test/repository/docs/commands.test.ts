@@ -21,7 +21,7 @@ describe("a block that says `sh test` is run", () => {
   test("such blocks exist", () => expect(tested.length).toBeGreaterThan(1));
 
   test.each(tested)("$place", async ({ text }) => {
-    const path = `${join(root, "node_modules/.bin")}${delimiter}${process.env["PATH"] ?? ""}`;
+    const path = [join(root, "bin"), join(root, "node_modules/.bin"), process.env["PATH"]].join(delimiter);
     const { stdout } = await run("bash", ["-euo", "pipefail", "-c", text], {
       cwd: root,
       env: { ...process.env, PATH: path },

@@ -18,7 +18,7 @@ test("every install of the guide uses the recommended settings, and none of thei
     textsOf("README.md", "docs/guide/*.md")
       .join("\n")
       .match(/^helm upgrade --install[^`]+/gm) ?? [];
-  expect(installs).toHaveLength(3);
+  expect(installs).toHaveLength(4);
   expect(installs.filter((it) => !it.includes("--set recommended=byApp") || /clusterNotification|secrets\./.test(it))).toEqual(
     [],
   );

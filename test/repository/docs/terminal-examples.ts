@@ -7,7 +7,7 @@ const view = { now: stagedNowMs, offsetAt: () => 0, width: 100, showsNamespaces:
 const weeks = busyWeeks(stagedNowMs);
 const present = { counts: sampleFleetCounts(weeks), silent: [] };
 const status = (asked: Asked) => askHistory("status", weeks, { ...asked, present, view });
-const shown = (call: string, answer: Answer) => `$ bin/signalman ${call}\n${answer.text()}`.trimEnd();
+const shown = (call: string, answer: Answer) => `$ signalman ${call}\n${answer.text()}`.trimEnd();
 
 /** Calls of `status` and `history`, each with what it prints for the sample histories. */
 export const terminalExamples = {
