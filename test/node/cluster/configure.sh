@@ -41,7 +41,22 @@ state = "$state/run/containerd"
   [plugins."io.containerd.grpc.v1.cri".cni]
     bin_dir = "/usr/lib/cni"
     conf_dir = "$state/network-plugins"
+  [plugins."io.containerd.grpc.v1.cri".registry]
+    config_path = "$state/registries"
 TOML
+
+mkdir -p "$state/registries/$registry"
+cat >"$state/registries/$registry/hosts.toml" <<TOML
+server = "https://$registry"
+[host."https://$registry"]
+  ca = "$certificates/authority.crt"
+TOML
+cat >"$state/registry.yaml" <<YAML
+version: 0.1
+log: { level: warn }
+storage: { filesystem: { rootdirectory: $state/registry } }
+http: { addr: "$registry", tls: { certificate: $certificates/registry.crt, key: $certificates/registry.key } }
+YAML
 
 # External names resolve to the outside address; other names do not exist.
 cat >"$state/dnsmasq.conf" <<CONF

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs once what the node and its images are made of: Debian's containerd, runc, buildah and network tools, and Kubernetes and
+# Installs once what the node and its images are made of: Debian's containerd, runc, buildah, registry and network tools, and Kubernetes and
 # Helm of conda-forge.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
@@ -29,6 +29,12 @@ fi
 if [ ! -x "$programs/kubelet" ]; then
   micromamba create --yes --quiet --prefix "$folder/kubernetes" --channel conda-forge \
     "kubernetes-server=$kubernetes_version" "kubernetes-node=$kubernetes_version" "kubernetes-client=$kubernetes_version" kubernetes-helm
+fi
+if [ ! -x "$programs/docker-registry" ]; then
+  # It is extracted from Debian's package, because installing the package would set up a service.
+  (cd "$folder" && apt-get update -qq && apt-get download -qq docker-registry &&
+    dpkg-deb --fsys-tarfile docker-registry_*.deb | tar -xC "$programs" --strip-components=3 ./usr/bin/docker-registry &&
+    rm docker-registry_*.deb)
 fi
 # The end-to-end tests look for both in one folder.
 ln -sf /usr/bin/etcd "$programs/etcd"

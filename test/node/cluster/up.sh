@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Starts a real one-node Kubernetes in a network namespace of its own, which has no way out: etcd, API server, controllers, scheduler,
-# containerd with runc, DNS, kubelet, kube-proxy. What runs already stays.
+# containerd with runc, a registry, DNS, kubelet, kube-proxy. What runs already stays.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/settings.sh"
@@ -61,6 +61,7 @@ start kube-apiserver kube-apiserver --etcd-servers=http://127.0.0.1:2379 --adver
   --service-account-key-file="$certificates/service-accounts.key" --service-cluster-ip-range=10.96.0.0/16 \
   --authorization-mode=Node,RBAC --enable-admission-plugins=NodeRestriction --profiling=false
 start containerd containerd --config="$state/containerd.toml"
+start registry docker-registry serve "$state/registry.yaml"
 start dnsmasq dnsmasq --keep-in-foreground --conf-file="$state/dnsmasq.conf" --user=root --pid-file= --log-facility=-
 wait_for 60 containerd ctr version
 "$here/pause.sh"
