@@ -31,7 +31,7 @@ spec:
             secretRef: { name: chat, key: token }
 `;
 
-test("a request to the byte, secrets masked; the sample is selected whatever gitRepos says", async () => {
+test("a request to the byte, secrets masked; the sample takes its name from gitRepos", async () => {
   const ran = await runCommand(render, ["-", "--event", "GitRepoReady", "--destination", "chat"], chat);
   expect(ran).toMatchInlineSnapshot(`
     {
@@ -42,13 +42,13 @@ test("a request to the byte, secrets masked; the sample is selected whatever git
     authorization: ***
     content-type: application/json
     signalman-sequence: 1795435207
-    signalman-stream: Notification/team-shop/deployments/chat:team-shop/shop:
+    signalman-stream: Notification/team-shop/deployments/chat:team-shop/pay-example:
     user-agent: signalman
     webhook-id: msg_0aZ3kQp7vXn1sYbR2cTdUe4fGhJ
     webhook-timestamp: 1795435260
     x-env: prod
 
-    {"text": "team-shop/shop: 4f2a91c deployed to 40/40 clusters"}
+    {"text": "team-shop/pay-example: 4f2a91c deployed to 40/40 clusters"}
 
     ",
     }
@@ -68,9 +68,9 @@ test.each([
 });
 
 test.each([
-  ["GitRepoFailed", "team-shop/shop:"],
-  ["GitRepoRemoved", "team-shop/shop::gitRepo"],
-  ["BundleFailed", "team-shop/shop::bundle/shop-web/team-shop/c7"],
+  ["GitRepoFailed", "team-shop/pay-example:"],
+  ["GitRepoRemoved", "team-shop/pay-example::gitRepo"],
+  ["BundleFailed", "team-shop/pay-example::bundle/pay-example-web/team-shop/c7"],
   ["ClusterOffline", "team-shop/::cluster/c7"],
 ])("%s is shown in the stream that run would use", async (event, stream) => {
   const asking = chat.replace("    - name: chat\n", `    - name: chat\n      events: [${event}]\n`);
@@ -112,7 +112,7 @@ test("a status and a comment as GitHub would get them, one JSON line each", asyn
     ]
   `);
   const status = JSON.parse(lines[0]?.request.body ?? "") as unknown;
-  expect(status).toMatchObject({ state: "failure", context: "fleet/team-shop/shop" });
+  expect(status).toMatchObject({ state: "failure", context: "fleet/team-shop/pay-example" });
 });
 
 test.each(eventTypes)("%s is rendered, or it is said why nothing is sent", async (event) => {

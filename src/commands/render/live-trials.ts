@@ -99,7 +99,7 @@ function unfitness({ gitRepo, target, phase, clusters }: Rollout, { event, rule 
   const { namespace, name } = gitRepo;
   const muted = mutedText(gitRepo, rule);
   if (muted !== "") return muted;
-  if (wanted === null) return target === "" ? "" : "events about the whole GitRepo are not sent per target";
+  if (wanted === null) return "";
   if (target !== "" && clusters.total === 0) return `${namespace}/${name} has no clusters in this target`;
   const explain = shellCommand(["signalman", "explain", `${namespace}/${name}`]);
   const hint = phase === "deploying" ? `; "${explain}" says what it waits for` : "";

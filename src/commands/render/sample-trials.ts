@@ -11,13 +11,17 @@ import { asGroup } from "./as-group.ts";
 import { onItsHost } from "../assumed-site.ts";
 import { streamKeyOf, type Trials } from "./trial.ts";
 import { withNamespace } from "../check/placed-anywhere.ts";
-import { isWebhook } from "../../core/destination/kinds.ts";
+import { isOnHost, isWebhook } from "../../core/destination/kinds.ts";
 import { traitsOf } from "../../core/destination/traits.ts";
 import type { SiteSettings } from "../../core/destination/hosts/github-site.ts";
 import { type KnownStages, stagesInFiles, unknownStagesOf } from "../../core/notification/resolving/unknown-stages.ts";
 import { stagesIn } from "../../core/message/stage-data.ts";
 import { isClusterEvent } from "../../core/notification/schema/destination-events.ts";
 import { sampleRules } from "../check/sample-rules.ts";
+import { namedPlaces } from "../../core/app/placed-apps.ts";
+import { isAppEvent } from "../../core/event-schema/event-types.ts";
+import { chooseSampleName } from "./sample-name.ts";
+import { withAppStatuses } from "./sample-statuses.ts";
 
 type SampleSettings = Partial<
   Pick<Settings, "triedApp" | "triedAppNamespace" | "triedAppLabels" | "triedStage" | "shownNamespace">
@@ -25,7 +29,7 @@ type SampleSettings = Partial<
 
 /**
  * The messages that Notifications would send for a sample GitRepo in each of their namespaces, with overrides resolved as in
- * `run`. `gitRepos` is ignored, because the user wants to see the requests and not the selection. The namespace is that of `-n`,
+ * `run`. Every Notification selects the sample, which takes its name from `gitRepos.names`. The namespace is that of `-n`,
  * or else fleet-default, if a Notification has none, or if there are only ClusterNotifications.
  */
 export function sampleTrials(
@@ -38,14 +42,17 @@ export function sampleTrials(
   const namespaces = new Set(placed.map((it) => it.identity.namespace).filter((it) => it !== ""));
   const resolution = resolveRules(placed);
   const resolved = (namespaces.size === 0 ? [defaultNamespace] : [...namespaces]).map((namespace) => {
-    const { rules: ofGitRepo, problems } = sampleRules(resolution, sampleGitRepo(namespace));
+    const gitRepo = sampleGitRepo(namespace);
+    const { rules: ofGitRepo, problems } = sampleRules(resolution, gitRepo);
     const ofReceivers = resolution.clusterReceiversOf(namespace).flatMap((all) => all.flatMap((it) => it.rules));
     const ofClusters = [...new Set([...resolution.clusterRulesOf(namespace), ...ofReceivers])];
     const rules = isClusterEvent(event) ? ofClusters : ofGitRepo;
     const trials = rules.map((rule) => {
-      const plain = onItsHost(messageOf({ event, namespace, rule }, settings), { settings, account: rule.account });
+      const inNamespace = placed.filter((it) => [namespace, ""].includes(it.identity.namespace));
+      const name = chooseSampleName(rule, inNamespace, gitRepo.name);
+      const plain = onItsHost(messageOf({ event, namespace, name, rule }, settings), { settings, account: rule.account });
       const sample: Message = event === "GitRepoReady" && mayReadEndsFailure(rule) ? { ...plain, endsFailure: true } : plain;
-      const message = isGrouping(rule) ? asGroup(sample) : sample;
+      const message = isGrouping(rule) ? asGroup(sample) : withAppStatuses(rule, sample);
       return { rule, message, stream: streamKeyOf(rule, message), unfit: "" };
     });
     return { trials, problems };
@@ -72,28 +79,35 @@ function mayReadEndsFailure({ config, when }: Rule): boolean {
 }
 
 function messageOf(
-  { event, namespace, rule }: { event: EventType; namespace: string; rule: Rule },
+  { event, namespace, name, rule }: { event: EventType; namespace: string; name: string; rule: Rule },
   settings: SampleSettings,
 ): Message {
   const { triedStage = "" } = settings;
   // A stage that is no target stands for one that a label or a name gives.
   const named = triedStage === "" || rule.targets.targets.some((it) => it.name === triedStage) ? {} : { stage: triedStage };
   const { gitRepo } = sampleMessage(event);
-  const placed = gitRepo.name === "" ? gitRepo : { ...gitRepo, namespace, app: { name: gitRepo.name, ...named } };
-  const sample = sampleMessage(event, { target: rule.target, gitRepo: placed }, { ...appOf(settings), ...named });
+  const placed = gitRepo.name === "" ? gitRepo : { ...gitRepo, namespace, name, app: { name, ...named } };
+  const app = { ...appOf(name, settings), ...named };
+  const sample = sampleMessage(event, { target: rule.target, gitRepo: placed }, app);
   const { cluster, bundle } = sample;
+  // In `run`, statuses and comments take the apps from the ledger, which has them at every event of a rollout.
+  const apps = sample.apps ?? (isOnHost(rule.config) ? sampleMessage("GitRepoReady", {}, app).apps : undefined);
+  const isInStage = named.stage !== undefined && rule.target === "" && !isAppEvent(event);
   return {
     ...sample,
     stages: stagesIn(sample),
+    ...(apps && { apps: isInStage ? { ...apps, on: namedPlaces([{ stage: triedStage, clusters: [] }]) } : apps }),
     ...(cluster !== undefined && { cluster: { ...cluster, namespace } }),
     ...(bundle !== undefined && { bundle: { ...bundle, namespace } }),
   };
 }
 
-function appOf({ triedApp = "", triedAppNamespace = "", triedAppLabels = [] }: SampleSettings): AppIdentity {
+function appOf(gitRepoName: string, { triedApp = "", triedAppNamespace = "", triedAppLabels = [] }: SampleSettings): AppIdentity {
+  const name = triedApp || sampleApp.name;
   return {
     ...sampleApp,
-    ...(triedApp !== "" && { name: triedApp, bundle: sampleApp.bundle.replace(sampleApp.name, () => triedApp) }),
+    name,
+    bundle: `${gitRepoName}-${name}`,
     ...(triedAppNamespace !== "" && { namespace: triedAppNamespace }),
     ...(triedAppLabels.length > 0 && { labels: Object.fromEntries(triedAppLabels.flat()) }),
   };

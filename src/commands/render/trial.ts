@@ -10,6 +10,7 @@ import { ruleTitle } from "../explain/rule-origins.ts";
 import type { Notification, NotificationProblem } from "../../core/notification/schema/notification.ts";
 import type { Rule } from "../../core/notification/rule.ts";
 import { asksFor } from "../../core/message/asks-for.ts";
+import { behindEvents, pollingEvents } from "../../core/notification/schema/destination-events.ts";
 
 /** A rule, and the message that it would send. */
 export interface Trial {
@@ -53,11 +54,14 @@ interface MessageSubject extends Pick<Message, "event" | "cluster" | "bundle" | 
   readonly gitRepo: Pick<Message["gitRepo"], "namespace" | "name">;
 }
 
+const ofWholeGitRepo = new Set<Message["event"]>(["GitRepoAdded", ...pollingEvents, ...behindEvents]);
+
 /** Why nothing would be sent; "" if something would. */
 export function silenceOf({ rule, message, unfit }: Trial): string {
   if (rule.suspended) return "it is suspended";
   if (!rule.events.has(message.event)) return `it does not subscribe to ${message.event}, only to ${[...rule.events].join(", ")}`;
   if (unfit !== "") return unfit;
+  if (rule.target !== "" && ofWholeGitRepo.has(message.event)) return "events about the whole GitRepo are not sent per target";
   const answer = filterAnswer({ rule, message });
   if (answer.kind === "error") return `"when" cannot be evaluated: ${answer.error}`;
   return answer.kind === "no" ? `"when" is false for ${subjectOf(message)}` : "";

@@ -23,21 +23,21 @@ const allReady: ClusterCounts = {
   updatingNames: [],
 };
 
-const failure: NonNullable<MessageRollout["failure"]> = {
+const failureOf = (bundle: string): NonNullable<MessageRollout["failure"]> => ({
   kind: "cluster",
   message: 'cannot patch "web" with kind Deployment: Deployment.apps "web" is invalid: spec.selector: field is immutable',
   clusters: ["c1", "c7"].map((cluster) => ({
     cluster,
-    bundle: "shop-web",
+    bundle,
     message: 'cannot patch "web" with kind Deployment: Deployment.apps "web" is invalid: spec.selector: field is immutable',
   })),
-};
+});
 
-const sampleChanges: Changes = {
+const changesOf = (bundle: string): Changes => ({
   added: [],
   changed: [
     {
-      name: "shop-web",
+      name: bundle,
       chartVersion: { before: "1.4.0", after: "1.5.0" },
       images: [{ name: "ghcr.io/acme/web", before: "2.4.0", after: "2.4.1" }],
       sources: [
@@ -49,7 +49,7 @@ const sampleChanges: Changes = {
   addedCount: 0,
   changedCount: 1,
   removedCount: 0,
-};
+});
 
 /** The events that follow a rollout once Fleet has applied it, and so know its changes. */
 const withChanges = new Set<EventType>(["GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoDegraded"]);
@@ -68,7 +68,7 @@ export interface SampleChanges extends Partial<Omit<Message, "rollout">> {
 export function sampleMessage(event: EventType, changes: SampleChanges = {}, app = sampleApp): Message {
   if (isAppEvent(event)) return sampleOfApp(event, changes, app);
   const { rollout: rolloutChanges = {}, ...messageChanges } = changes;
-  const sampled = { ...sampleRollout(event), ...(withChanges.has(event) && { changes: sampleChanges }) };
+  const sampled = { ...sampleRollout(event, app.bundle), ...(withChanges.has(event) && { changes: changesOf(app.bundle) }) };
   const isOfRollout = withChanges.has(event) || event === "GitRepoDeploying" || event === "GitRepoRolledBack";
   return {
     id: "msg_0aZ3kQp7vXn1sYbR2cTdUe4fGhJ",
@@ -94,7 +94,7 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}, app
     },
     target: "",
     ...(withChanges.has(event) && {
-      apps: { commit, listed: [{ name: "web", bundle: "shop-web", before: "2.4.0", version: "2.4.1" }] },
+      apps: { commit, listed: [{ name: app.name, bundle: app.bundle, before: "2.4.0", version: "2.4.1" }] },
     }),
     pullRequests: [
       {
@@ -108,20 +108,20 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}, app
     ],
     commitText: { author: "Ada Lovelace", firstLine: "Raise the memory limit (#12)" },
     commitResults: [],
-    ...specialFieldsOf(event),
+    ...specialFieldsOf(event, app.bundle),
     ...messageChanges,
     rollout: { ...sampled, ...rolloutChanges, clusters: { ...sampled.clusters, ...rolloutChanges.clusters } },
   };
 }
 
 /** The fields in which an event's sample differs from the sample of an ordinary rollout. */
-function specialFieldsOf(event: EventType): Partial<Message> {
+function specialFieldsOf(event: EventType, bundle: string): Partial<Message> {
   const withoutGit = { pullRequests: [], commitText: { author: "", firstLine: "" } };
   const cluster = { namespace: "fleet-default", name: "c7" };
   if (event === "GitRepoRolledBack") return { previousCommit: commit, relation: "behind", rolledBackTo: olderCommit };
   if (event === "GitRepoBehind") return { ...withoutGit, relation: "unknownEver" };
   if (event === "GitRepoCaughtUp") return { ...withoutGit, previousCommit: "", relation: "same", endsFailure: true };
-  if (event.startsWith("Bundle")) return { cluster, bundle: { namespace: "fleet-default", name: "shop-web" } };
+  if (event.startsWith("Bundle")) return { cluster, bundle: { namespace: "fleet-default", name: bundle } };
   if (event.startsWith("Cluster")) {
     const withApps = { ...cluster, apps: ["cart", "web"], appCount: 2 };
     const gitRepo = { uid: "", namespace: "", name: "", repo: "", branch: "", revision: "" };
@@ -150,18 +150,14 @@ const sampleDetails: Partial<Record<AppEvent, Partial<AppNews>>> = {
 };
 
 const crashMessage = "web crashes: exit code 1, 2 restarts (seen on c1)";
-const crashReason = { code: "NotReady", bundle: "shop-web", cluster: "c1", message: crashMessage, sinceMs: startedMs } as const;
+const crashReason = { code: "NotReady", cluster: "c1", message: crashMessage, sinceMs: startedMs } as const;
 
 function sampleOfApp(event: AppEvent, changes: SampleChanges, app: AppIdentity): Message {
-  const like = sampleMessage(likeEvents[event], changes);
+  const like = sampleMessage(likeEvents[event], changes, app);
   const { gitRepo, target, rollout } = like;
 
   const { name, bundle, stage } = app;
   const alertKey = alertKeyOf({ gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name, target }, bundle);
-  const ownFailure = rollout.failure && {
-    ...rollout.failure,
-    clusters: rollout.failure.clusters.map((it) => ({ ...it, bundle })),
-  };
   return {
     ...like,
     event,
@@ -170,12 +166,12 @@ function sampleOfApp(event: AppEvent, changes: SampleChanges, app: AppIdentity):
     ...((event === "AppRecovered" || event === "AppRemoved") && { endsFailure: true }),
     ...(event === "AppRolledBack" && { commit: olderCommit, previousCommit: commit, rolledBackFrom: commit, relation: "behind" }),
     ...changes,
-    rollout:
-      event === "AppWarning" ? { ...rollout, waitingFor: [{ ...crashReason, bundle }] } : { ...rollout, failure: ownFailure },
+    rollout: event === "AppWarning" ? { ...rollout, waitingFor: [{ ...crashReason, bundle }] } : rollout,
   };
 }
 
-function sampleRollout(event: Exclude<EventType, AppEvent>): MessageRollout {
+function sampleRollout(event: Exclude<EventType, AppEvent>, bundle: string): MessageRollout {
+  const failure = failureOf(bundle);
   const rollout: MessageRollout = {
     key: { gitRepoUid: "5c6f0f4e-8f6e-4a55-9d6e-0d2f4f0b7c11", commit, generation: 3, forceSyncGeneration: 0 },
     phase: "ready",
@@ -230,7 +226,7 @@ function sampleRollout(event: Exclude<EventType, AppEvent>): MessageRollout {
           offlineNames: ["c7", "c9"],
           updatingNames: ["c1", "c2", "c3"],
         },
-        waitingFor: [{ code: "WaitApplied", bundle: "shop-web", cluster: "c1", message: "", sinceMs: startedMs }],
+        waitingFor: [{ code: "WaitApplied", bundle, cluster: "c1", message: "", sinceMs: startedMs }],
       };
   }
 }
