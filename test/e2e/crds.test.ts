@@ -157,7 +157,7 @@ describe("the CRDs on a real API server", () => {
               method: "POST",
               headers: { "X-Env": "prod", "X-Empty": "" },
               format: "template",
-              contentType: "text/plain",
+              contentType: "text/plain; charset=utf-8",
               body: "{{summary}}",
               auth: { basic: { usernameSecretRef: secretRef, passwordSecretRef: secretRef } },
               signing: { secretRef, previousSecretRef: secretRef },

@@ -6,6 +6,7 @@ import { followUpBody } from "../../core/message/webhook/webhook-follow-up.ts";
 import { webhookStatuses } from "../../core/message/webhook/webhook-statuses.ts";
 import { compileCondition } from "../../core/notification/conditions/condition.ts";
 import { eventsOf } from "../../core/notification/schema/destination-events.ts";
+import { looksLikeText, plainTextHint } from "../../core/notification/schema/hints.ts";
 import { incompletenessOf } from "../../core/notification/schema/incomplete.ts";
 import { makeWebhookConfig } from "../../core/notification/resolving/make-webhook-config.ts";
 import type { Notification } from "../../core/notification/schema/notification.ts";
@@ -50,6 +51,7 @@ function webhooksIn(spec: WrittenSpec): readonly PlacedWebhook[] {
 interface Body {
   /** Below `webhook`. */
   readonly path: Problem["path"];
+  readonly source: string;
   /** A condition of its own, beside the destination's. */
   readonly when: string;
   readonly render: (message: Message) => unknown;
@@ -61,6 +63,7 @@ function bodiesOf(written: WrittenWebhook, config: WebhookConfig): readonly Body
     config.perCommit === true ? webhookStatuses(message, ["0".repeat(40)]) : [{ message }];
   const first: Body = {
     path: ["body"],
+    source: config.body,
     when: "",
     render: (message) => requestsOf(message).map((it) => webhookBody(config, { ...it, stream: "" })),
   };
@@ -68,10 +71,15 @@ function bodiesOf(written: WrittenWebhook, config: WebhookConfig): readonly Body
   const remembered = Object.fromEntries(Object.keys(written.remember ?? {}).map((it) => [it, "1"]));
   const later = requests.flatMap((request, index): Body[] => {
     const render = (message: Message) => followUpBody(config, { request, message, stream: "", remembered });
-    return request.body === "" ? [] : [{ path: ["followUp", "requests", index, "body"], when: request.when, render }];
+    return request.body === ""
+      ? []
+      : [{ path: ["followUp", "requests", index, "body"], source: request.body, when: request.when, render }];
   });
   return written.body === undefined ? later : [first, ...later];
 }
+
+const listHint =
+  "Between the entries of a list write {{#unless @last}},{{/unless}}, and use {{json x}} for a value that may be missing.";
 
 function firstProblem(destination: WrittenDestination, body: Body): Omit<Problem, "path"> | null {
   const preset = presetOf(destination);
@@ -85,11 +93,9 @@ function firstProblem(destination: WrittenDestination, body: Body): Omit<Problem
       } catch (error) {
         if (!(error instanceof TemplateError)) throw error;
         const { code, line, column, message: what } = error.problem;
-        const remedy =
-          code === "TemplateJson"
-            ? ". Between the entries of a list write {{#unless @last}},{{/unless}}, and use {{json x}} for a value that may be missing."
-            : "";
-        return { code, message: `Line ${line}, column ${column}: For ${event}${words}: ${what}${remedy}`, at: { line, column } };
+        const hint = looksLikeText(body.source) ? plainTextHint : listHint;
+        const text = code === "TemplateJson" ? `${what.replace(/\.?$/, ".")} ${hint}` : what;
+        return { code, message: `Line ${line}, column ${column}: For ${event}${words}: ${text}`, at: { line, column } };
       }
     }
   }

@@ -95,6 +95,9 @@ export const badWebhooks: Readonly<Record<string, string>> = {
   "auth in a body of plain text": webhook(
     `format: template, contentType: text/plain, body: a, auth: { body: { field: key, secretRef: ${secret} } }`,
   ),
+  "auth in a body of plain text with its charset": webhook(
+    `format: template, contentType: "text/plain; charset=utf-8", body: a, auth: { body: { field: key, secretRef: ${secret} } }`,
+  ),
   "three kinds of auth": webhook(
     `auth: { bearer: { secretRef: ${secret} }, header: { name: X-A, secretRef: ${secret} }, basic: { usernameSecretRef: ${secret}, passwordSecretRef: ${secret} } }`,
   ),

@@ -1193,7 +1193,7 @@ spec:
                             message: auth.header sends this header too
                             fieldPath: .headers
                           - rule: "!has(self.auth) || !has(self.auth.body) || !((has(self.method) && self.method in ['GET', 'HEAD']) || (has(self.contentType)
-                              && self.contentType == 'text/plain'))"
+                              && self.contentType.startsWith('text/plain')))"
                             message: auth.body needs a JSON or form body
                             fieldPath: .auth.body
                           - rule: "!has(self.format) || self.format == 'template' || !has(self.body)"
@@ -1314,12 +1314,14 @@ spec:
                               - template
                           contentType:
                             description: The body's content type for format template. Inserted values are escaped for this type, and a JSON body is checked
-                              before it is sent. Default application/json.
+                              before it is sent. text/plain is sent as text/plain; charset=utf-8, and both spellings are accepted.
+                              Default application/json.
                             type: string
                             enum:
                               - application/json
                               - application/x-www-form-urlencoded
                               - text/plain
+                              - text/plain; charset=utf-8
                           body:
                             description: "The request's body for format template: a Handlebars template over the event's data."
                             type: string
@@ -2858,7 +2860,7 @@ spec:
                                   message: auth.header sends this header too
                                   fieldPath: .headers
                                 - rule: "!has(self.auth) || !has(self.auth.body) || !((has(self.method) && self.method in ['GET', 'HEAD']) || (has(self.contentType)
-                                    && self.contentType == 'text/plain'))"
+                                    && self.contentType.startsWith('text/plain')))"
                                   message: auth.body needs a JSON or form body
                                   fieldPath: .auth.body
                                 - rule: "!has(self.format) || self.format == 'template' || !has(self.body)"
@@ -2979,12 +2981,14 @@ spec:
                                     - template
                                 contentType:
                                   description: The body's content type for format template. Inserted values are escaped for this type, and a JSON body is checked
-                                    before it is sent. Default application/json.
+                                    before it is sent. text/plain is sent as text/plain; charset=utf-8, and both spellings are
+                                    accepted. Default application/json.
                                   type: string
                                   enum:
                                     - application/json
                                     - application/x-www-form-urlencoded
                                     - text/plain
+                                    - text/plain; charset=utf-8
                                 body:
                                   description: "The request's body for format template: a Handlebars template over the event's data."
                                   type: string

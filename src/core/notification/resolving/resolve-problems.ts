@@ -3,6 +3,7 @@ import { type RepositoryPolicy, trustOf } from "./repository-policy.ts";
 import { type Completed, withTargetsFrom } from "./targets-from.ts";
 import { withheldSecrets } from "./withheld-secrets.ts";
 import type { NotificationIdentity, Problem } from "../rule.ts";
+import { stageHint } from "../schema/hints.ts";
 import { incompletenessOf } from "../schema/incomplete.ts";
 import type { InvalidNotification, Notification, NotificationProblem } from "../schema/notification.ts";
 import { targetOf, wholeDestination } from "./target-set.ts";
@@ -87,7 +88,7 @@ function ofTargets(levels: Levels): readonly Problem[] {
   return (spec.targets ?? []).flatMap((target, index): readonly Problem[] => {
     const path = ["spec", "targets", index];
     const isClaiming = target.match !== undefined || above.some((it) => targetOf(it, target.name)?.match !== undefined);
-    const message = `A target needs a match. Add clusterName, clusterGroup or clusterSelector. No ${source} has a target "${target.name}" to inherit it from.`;
+    const message = `A target needs a match. Add clusterName, clusterGroup or clusterSelector. No ${source} has a target "${target.name}" to inherit it from. ${stageHint(target.name)}`;
     return [
       ...(isClaiming ? [] : [{ code: "MissingField", path: [...path, "match"], message }]),
       ...(target.destinations ?? []).flatMap((written, place) =>

@@ -21,7 +21,7 @@ test("the error for every bad account says where, what was found, what is allowe
     WrongType spec.destinations[0].github.auth.tokenSecretRef: Found a string; expected an object. Add its required fields: name, key, or remove the field.
 
     # a token that is written out
-    UnknownField spec.destinations[0].github.auth.token: There is no field "token" here. Allowed: tokenSecretRef, appSecretRef.
+    UnknownField spec.destinations[0].github.auth.token: There is no field "token" here. Store the value in a Secret, and write tokenSecretRef: { name: …, key: … }.
     InvalidAuth spec.destinations[0].github.auth: auth has neither tokenSecretRef nor appSecretRef. Add one of them.
 
     # an account's Secret without a key

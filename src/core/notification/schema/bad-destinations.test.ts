@@ -156,10 +156,10 @@ test("the error for every bad destination says where, what was found, what is al
     TemplateUnknownField spec.destinations[0].github.commitStatus.description: Line 1, column 3: There is no field "status.text". Did you mean "@root.brief.text"?
 
     # an event of nobody
-    UnknownValue spec.destinations[0].events[0]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "ClusterRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppWarning", "AppFailed", "AppRecovered" or "AppRemoved".
+    UnknownValue spec.destinations[0].events[0]: There is no event "GitRepoDone". Write "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind" or "GitRepoCaughtUp".
 
     # a misspelt event
-    UnknownValue spec.destinations[0].events[0]: Found "gitRepoRady"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "ClusterRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppWarning", "AppFailed", "AppRecovered" or "AppRemoved". Did you mean "GitRepoReady"?
+    UnknownValue spec.destinations[0].events[0]: There is no event "gitRepoRady". Did you mean "GitRepoReady"?
 
     # an event twice
     DuplicateValue spec.destinations[0].events[1]: "GitRepoReady" appears twice. Remove one of the two.
@@ -207,19 +207,19 @@ test("the error for every bad destination says where, what was found, what is al
     UnknownValue spec.destinations[0].webhook.method: Found "FETCH"; expected "POST", "PUT", "PATCH", "DELETE", "GET", "HEAD" or "OPTIONS".
 
     # an unknown format
-    UnknownValue spec.destinations[0].webhook.format: Found "slack"; expected "event", "cloudevents" or "template".
+    UnknownValue spec.destinations[0].webhook.format: Found "slack"; expected "event", "cloudevents" or "template". For a body of your own, set format: template. For plain text, set contentType: text/plain.
 
     # format template without a body
     MissingField spec.destinations[0].webhook.body: format template needs a body. Add webhook.body. No ClusterNotification "deployments" has a destination "chat" to inherit from.
 
     # a body without format template
-    UnusedField spec.destinations[0].webhook.body: body is used only with format template. Add format: template, or remove body.
+    UnusedField spec.destinations[0].webhook.body: body is used only with format template. Add format: template, or remove body. For plain text, set contentType: text/plain.
 
     # a body with format event
     UnusedField spec.destinations[0].webhook.body: format event does not use body. Remove it, or set format: template.
 
     # another content type
-    UnknownValue spec.destinations[0].webhook.contentType: Found "text/xml"; expected "application/json", "application/x-www-form-urlencoded" or "text/plain".
+    UnknownValue spec.destinations[0].webhook.contentType: Found "text/xml"; expected "application/json", "application/x-www-form-urlencoded", "text/plain" or "text/plain; charset=utf-8".
 
     # a template that does not end
     TemplateSyntax spec.destinations[0].webhook.body: Line 1, column 24: This character is not allowed here. Names with other characters are written [in brackets].
@@ -264,7 +264,7 @@ test("the error for every bad destination says where, what was found, what is al
     InvalidAuth spec.destinations[0].webhook.auth: auth has both bearer and basic. Keep one of them.
 
     # basic auth without a password
-    MissingField spec.destinations[0].webhook.auth.basic.passwordSecretRef: "passwordSecretRef" is required. Add it: an object.
+    MissingField spec.destinations[0].webhook.auth.basic.passwordSecretRef: "passwordSecretRef" is required. Add it: { name: …, key: … }.
 
     # a token in place of its Secret
     WrongType spec.destinations[0].webhook.auth.bearer: Found a string; expected an object. Add its required fields: secretRef, or remove the field.

@@ -27,7 +27,7 @@ test("the error for every bad Notification says where, what was found, what is a
     InvalidName metadata.namespace: "a.b" is not the name of a namespace. Use lowercase letters, digits and "-", with a letter or digit at both ends.
 
     # no spec
-    MissingField spec: "spec" is required. Add it: an object.
+    MissingField spec: "spec" is required. Add it: an object with "suspend", "timing", "maxOffline", "targetsFrom", "modified", "overrides", "gitRepos", "helmOps", "destinations" or "targets".
 
     # no name
     MissingField metadata.name: "name" is required. Add it: a string.
@@ -138,7 +138,7 @@ test("the error for every bad Notification says where, what was found, what is a
     UnknownField spec.destinations[0].true: There is no field "true" here. It is the former name of "events", which is also set. Remove it.
 
     # on with an event of nobody
-    UnknownValue spec.destinations[0].on[1]: Found "GitRepoDone"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "ClusterRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppWarning", "AppFailed", "AppRecovered" or "AppRemoved".
+    UnknownValue spec.destinations[0].on[1]: There is no event "GitRepoDone". Write "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind" or "GitRepoCaughtUp".
 
     # on with one event, not in a list
     WrongType spec.destinations[0].on: Found "GitRepoReady"; expected a list. Begin each entry with "- ".
@@ -162,7 +162,7 @@ test("the error for every bad Notification says where, what was found, what is a
     MissingField spec.targets[0].name: "name" is required. Add it: a string.
 
     # a target without a match
-    MissingField spec.targets[0].match: A target needs a match. Add clusterName, clusterGroup or clusterSelector. No ClusterNotification "deployments" has a target "prod" to inherit it from.
+    MissingField spec.targets[0].match: A target needs a match. Add clusterName, clusterGroup or clusterSelector. No ClusterNotification "deployments" has a target "prod" to inherit it from. A stage is not selected by its name. If its clusters have the label env, write targets: [{ name: "prod", match: { clusterSelector: { matchLabels: { env: "prod" } } } }]. To only filter a destination, write when: stage == "prod".
 
     # a target whose match says nothing
     MissingField spec.targets[0].match: match is empty. Add clusterName, clusterGroup or clusterSelector.
@@ -190,14 +190,14 @@ test("the error for every bad Notification says where, what was found, what is a
     DestinationType spec.targets[0].destinations[0]: A destination needs exactly one of github, gitea, gitlab, webhook and history. Add one of them. No ClusterNotification "deployments" has a destination "chat" to inherit from.
 
     # a target of a ClusterNotification without a match
-    MissingField spec.targets[0].match: "match" is required. Add it: an object.
+    MissingField spec.targets[0].match: "match" is required. Add it: an object with "clusterName", "clusterGroup" or "clusterSelector". A stage is not selected by its name. If its clusters have the label env, write targets: [{ name: "prod", match: { clusterSelector: { matchLabels: { env: "prod" } } } }]. To only filter a destination, write when: stage == "prod".
 
     # names of JavaScript as fields
     UnknownField spec.__proto__: There is no field "__proto__" here. Allowed: suspend, timing, maxOffline, targetsFrom, modified, overrides, gitRepos, helmOps, destinations, targets.
     UnknownField spec.constructor: There is no field "constructor" here. Allowed: suspend, timing, maxOffline, targetsFrom, modified, overrides, gitRepos, helmOps, destinations, targets.
 
     # an invisible letter
-    UnknownValue spec.destinations[0].events[0]: Found "GitRepoReady\\u{202e}\\u0007"; expected "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "BundleDeployed", "BundleFailed", "BundleDrifted", "ClusterOffline", "ClusterOnline", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind", "GitRepoCaughtUp", "BundleRemoved", "ClusterRemoved", "AppDeploying", "AppWaiting", "AppDeployed", "AppRolledBack", "AppWarning", "AppFailed", "AppRecovered" or "AppRemoved". Did you mean "GitRepoReady"?
+    UnknownValue spec.destinations[0].events[0]: There is no event "GitRepoReady\\u{202e}\\u0007". Did you mean "GitRepoReady"?
 
     # a text of 1 MB
     UnknownValue spec.modified: Found "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…"; expected "failure" or "ignore".

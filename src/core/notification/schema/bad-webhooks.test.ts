@@ -63,10 +63,10 @@ test("the error for every bad webhook says where, what was found, what is allowe
     TemplateJson spec.destinations[0].webhook.body: Line 1, column 1: The rendered template is not JSON: Expected double-quoted property name in JSON at position 32 (line 1 column 33)
 
     # a body that is a text
-    TemplateJson spec.destinations[0].webhook.body: Line 1, column 1: The rendered template is not JSON: Unexpected token 'h', "hello" is not valid JSON
+    TemplateJson spec.destinations[0].webhook.body: Line 1, column 1: The rendered template is not JSON: Unexpected token 'h', "hello" is not valid JSON. For plain text, set contentType: text/plain.
 
     # a body of two JSON values
-    TemplateJson spec.destinations[0].webhook.body: Line 1, column 1: The rendered template is not JSON: Unexpected non-whitespace character after JSON at position 22 (line 1 column 23)
+    TemplateJson spec.destinations[0].webhook.body: Line 1, column 1: The rendered template is not JSON: Unexpected non-whitespace character after JSON at position 22 (line 1 column 23). For plain text, set contentType: text/plain.
 
     # a body in place of its text
     WrongType spec.destinations[0].webhook.body: Found an object; expected a string.
@@ -146,11 +146,14 @@ test("the error for every bad webhook says where, what was found, what is allowe
     # auth in a body of plain text
     UnusedField spec.destinations[0].webhook.auth.body: text/plain has no fields. Send a JSON or form body, or use another kind of auth.
 
+    # auth in a body of plain text with its charset
+    UnusedField spec.destinations[0].webhook.auth.body: text/plain has no fields. Send a JSON or form body, or use another kind of auth.
+
     # three kinds of auth
     InvalidAuth spec.destinations[0].webhook.auth: auth has bearer, basic and header. Keep one of them.
 
     # signing without a Secret
-    MissingField spec.destinations[0].webhook.signing.secretRef: "secretRef" is required. Add it: an object.
+    MissingField spec.destinations[0].webhook.signing.secretRef: "secretRef" is required. Add it: { name: …, key: … }.
 
     # a signing secret in place of its Secret
     WrongType spec.destinations[0].webhook.signing: Found a string; expected an object. Add its required fields: secretRef, or remove the field.

@@ -1,5 +1,6 @@
 import { foreignEvents } from "./destination-events.ts";
 import { gateComplaints } from "./gate-complaints.ts";
+import { looksLikeText, plainTextHint } from "./hints.ts";
 import { historyComplaints } from "./history-complaints.ts";
 import { namesGitRepo } from "../../destination/kinds/commit-status.ts";
 import type { Complaint } from "../../fields/shared-schemas.ts";
@@ -71,7 +72,8 @@ function unusedFields(webhook: WrittenWebhook): readonly Complaint[] {
   if (webhook.format !== undefined) return [];
   return (["body", "contentType"] as const).flatMap((field): Complaint[] => {
     if (webhook[field] === undefined) return [];
-    const message = `${field} is used only with format template. Add format: template, or remove ${field}.`;
+    const isText = webhook.contentType === undefined && looksLikeText(webhook.body ?? "");
+    const message = `${field} is used only with format template. Add format: template, or remove ${field}.${isText ? ` ${plainTextHint}` : ""}`;
     return [{ code: "UnusedField", path: ["webhook", field], message }];
   });
 }

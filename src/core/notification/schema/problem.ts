@@ -8,6 +8,8 @@ import { found, oneOf, printable } from "../../fields/found.ts";
 import type { ProblemCode } from "../../fields/problem-codes.ts";
 import type { Problem } from "../rule.ts";
 import { contentOf, fieldsOf, isRequired, schemaAt } from "./schema-at.ts";
+import { plainTextHint, stageHint } from "./hints.ts";
+import { suggestEvent } from "./suggest-event.ts";
 
 type Issue = z.core.$ZodIssue;
 type Path = readonly (string | number)[];
@@ -26,7 +28,7 @@ export function toProblems(schema: z.ZodType, { raw, issues }: { raw: unknown; i
   return issues
     .flatMap((issue) => {
       const path = issue.path.map((it) => (typeof it === "number" ? it : String(it)));
-      return problemsOf(issue, { schema, value: valueAt(raw, path), path });
+      return problemsOf(issue, { schema, raw, value: valueAt(raw, path), path });
     })
     .slice(0, limits.problemsMax);
 }
@@ -49,6 +51,8 @@ export function formatProblem({ path, message }: Problem): string {
 
 interface Place {
   readonly schema: z.ZodType;
+  /** The whole object. */
+  readonly raw: unknown;
   readonly value: unknown;
   readonly path: Path;
 }
@@ -72,7 +76,7 @@ function problemsOf(issue: Issue, place: Place): readonly Problem[] {
         return [
           problem("MissingField", `${printable(String(path.at(-1)))} is required. Add it: ${oneOf(issue.values.map(String))}.`),
         ];
-      return [problem("UnknownValue", unknownValue(value, issue.values.map(String)))];
+      return [problem("UnknownValue", unknownValue(place, issue.values.map(String)))];
     case "too_small":
       return Array.isArray(value) ? [problem("TooFew", `The list is empty. Add an entry${orRemove(place)}.`)] : [];
     case "too_big":
@@ -105,14 +109,25 @@ function fillObject(place: Place): string {
   return choice.length > 0 ? `Write one of its fields under it: ${choice.join(", ")}${end}` : `Write {} to set no fields${end}`;
 }
 
-function unknownField(key: string, { schema, path }: Place): string {
+/** The remedy for a field that users often guess, and that is not a misspelling; null for any other. */
+function explainGuess(key: string, { schema, path, value }: Place): string | null {
+  const fields = fieldsOf(schemaAt(schema, path)) ?? {};
+  if (Object.hasOwn(clusterOnly, key)) return `${clusterOnly[key]} Remove it.`;
+  if (/^(?:forgejo|codeberg)$/i.test(key) && Object.hasOwn(fields, "gitea")) return `Forgejo has Gitea's API: write "gitea".`;
+  if (/^stages?$/.test(key) && (Object.hasOwn(fields, "targets") || path.at(-1) === "match"))
+    return stageHint(valueAt(value, [key, 0, "name"]) ?? valueAt(value, [key]));
+  const reference = `${key}SecretRef`;
+  if (!Object.hasOwn(fields, reference)) return null;
+  return `Store the value in a Secret, and write ${reference}: ${shapeOf(schema, [...path, reference])}.`;
+}
+
+function unknownField(key: string, place: Place): string {
+  const { schema, path } = place;
   const fields = fieldsOf(schemaAt(schema, path)) ?? {};
   const names = Object.keys(fields);
   const unknown = `There is no field ${printable(key)} here.`;
-  const reserved = Object.hasOwn(clusterOnly, key) ? clusterOnly[key] : undefined;
-  if (reserved !== undefined) return `${unknown} ${reserved} Remove it.`;
-  if (/^(?:forgejo|codeberg)$/i.test(key) && Object.hasOwn(fields, "gitea"))
-    return `${unknown} Forgejo has Gitea's API: write "gitea".`;
+  const remedy = explainGuess(key, place);
+  if (remedy !== null) return `${unknown} ${remedy}`;
   const former = formerEventsNames.some((it) => it === key);
   if (former && Object.hasOwn(fields, "events"))
     return `${unknown} It is the former name of "events", which is also set. Remove it.`;
@@ -137,9 +152,20 @@ const typeNames: Readonly<Record<string, string>> = {
   record: "an object",
 };
 
-function missing({ path }: Place, expected: string): string {
+function missing({ schema, raw, path }: Place, expected: string): string {
   const name = path.at(-1) ?? "object";
-  return `${printable(String(name))} is required. Add it: ${typeNames[expected] ?? expected}.`;
+  const required = `${printable(String(name))} is required.`;
+  if (expected !== "object") return `${required} Add it: ${typeNames[expected] ?? expected}.`;
+  const { needed, choice } = contentOf(schema, path);
+  const shape = needed.length > 0 ? shapeOf(schema, path) : `an object${choice.length > 0 ? ` with ${oneOf(choice)}` : ""}`;
+  const hint = name === "match" ? ` ${stageHint(valueAt(raw, [...path.slice(0, -1), "name"]))}` : "";
+  return `${required} Add it: ${shape}.${hint}`;
+}
+
+/** An object's required fields as YAML: `{ name: …, key: … }`. */
+function shapeOf(schema: z.ZodType, path: Path): string {
+  const fields = contentOf(schema, path).needed.map((it) => `${it}: ${shapeOf(schema, [...path, it])}`);
+  return fields.length === 0 ? "…" : `{ ${fields.join(", ")} }`;
 }
 
 function wrongType(place: Place, expected: string): Problem {
@@ -171,9 +197,11 @@ function shown(path: Path, value: unknown): string {
   return isSecret && typeof value !== "object" ? (typeNames[typeof value] ?? "something else") : found(value);
 }
 
-function unknownValue(value: unknown, allowed: readonly string[]): string {
+function unknownValue({ path, value }: Place, allowed: readonly string[]): string {
+  if (path.at(-2) === "events" && typeof value === "string") return `There is no event ${found(value)}. ${suggestEvent(value)}`;
   const meant = typeof value === "string" ? nearest(value, allowed) : null;
-  const suggestion = meant === null ? "" : ` Did you mean "${meant}"?`;
+  const hint = path.at(-1) === "format" ? ` For a body of your own, set format: template. ${plainTextHint}` : "";
+  const suggestion = meant === null ? hint : ` Did you mean "${meant}"?`;
   return `Found ${found(value)}; expected ${oneOf(allowed)}.${suggestion}`;
 }
 

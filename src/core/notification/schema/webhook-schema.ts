@@ -5,6 +5,7 @@ import { conditionComplaint } from "../conditions/condition-complaint.ts";
 import { printable } from "../../fields/found.ts";
 import { presetNames } from "../presets/presets.ts";
 import { headersSchema } from "./header-schema.ts";
+import { looksLikeText, plainTextHint } from "./hints.ts";
 import { type CelRule, checked, type Complaint, text } from "../../fields/shared-schemas.ts";
 import { type SecretSchema, secretSchema } from "../../fields/secret-schema.ts";
 import { templateComplaints } from "../../fields/template-complaints.ts";
@@ -44,6 +45,11 @@ const channel = text({
   complain: (value) => templateComplaints(value, { contentType: "text/plain" })[0] ?? null,
 }).describe("The channel in which a preset's bot posts. It is a template, and the other templates read its result as `channel`.");
 
+/** The header that is sent for text/plain is accepted too. It is parsed as text/plain, so that both make the same rule. */
+const contentType = z
+  .enum([...webhookContentTypes, "text/plain; charset=utf-8"])
+  .overwrite((it) => (it === "text/plain; charset=utf-8" ? "text/plain" : it)) as z.ZodType<(typeof webhookContentTypes)[number]>;
+
 const fields = (secret: SecretSchema) => ({
   preset: z
     .enum(presetNames)
@@ -63,11 +69,9 @@ const fields = (secret: SecretSchema) => ({
     .describe(
       "event sends the documented JSON of the event, cloudevents the same as a CloudEvent (1.0, structured), template sends body. Default event.",
     ),
-  contentType: z
-    .enum(webhookContentTypes)
-    .describe(
-      "The body's content type for format template. Inserted values are escaped for this type, and a JSON body is checked before it is sent. Default application/json.",
-    ),
+  contentType: contentType.describe(
+    "The body's content type for format template. Inserted values are escaped for this type, and a JSON body is checked before it is sent. text/plain is sent as text/plain; charset=utf-8, and both spellings are accepted. Default application/json.",
+  ),
   body,
   auth: authSchema(secret),
   signing: signingSchema(secret),
@@ -181,11 +185,16 @@ function complainOfTemplate({
 }: WrittenWebhook): readonly Complaint[] {
   if (body === "") return [];
   const isWhole = preset !== undefined || ((url !== undefined || urlSecretRef !== undefined) && format === "template");
-  return templateComplaints(body, {
+  const complaints = templateComplaints(body, {
     contentType: contentType ?? (isWhole ? "application/json" : "text/plain"),
     ...(perCommit === true && { shape: statusShape }),
     path: ["body"],
   });
+  const first = complaints.find((it) => it.code === "TemplateJson");
+  if (first === undefined || preset !== undefined || !looksLikeText(body)) return complaints;
+  // Each inserted value of a plain text is a JSON error, and all have one remedy.
+  const others = complaints.filter((it) => it.code !== "TemplateJson");
+  return [{ ...first, message: `${first.message.replace(/\.?$/, ".")} ${plainTextHint}` }, ...others];
 }
 
 /** Checks `remember` and `followUp` against each other and against their webhook. They are always written at one level. */
@@ -231,7 +240,7 @@ const cel: readonly CelRule[] = [
     fieldPath: ".headers",
   },
   {
-    rule: "!has(self.auth) || !has(self.auth.body) || !((has(self.method) && self.method in ['GET', 'HEAD']) || (has(self.contentType) && self.contentType == 'text/plain'))",
+    rule: "!has(self.auth) || !has(self.auth.body) || !((has(self.method) && self.method in ['GET', 'HEAD']) || (has(self.contentType) && self.contentType.startsWith('text/plain')))",
     message: "auth.body needs a JSON or form body",
     fieldPath: ".auth.body",
   },
