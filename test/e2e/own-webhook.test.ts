@@ -16,7 +16,13 @@ import { until } from "./until.ts";
 
 const blocks = readDocuments().find((it) => it.file === "docs/guide/own-webhook.md")?.blocks ?? [];
 const [storing = "", trying = "", applying = "", asking = ""] = blocks.filter((it) => it.info === "sh").map((it) => it.text);
-const tokens = { TOKEN: "for-all", PAY_TOKEN: "for-pay", SHOP_TOKEN: "for-shop", SHOP_PROD_TOKEN: "for-shop-prod" };
+const tokens = {
+  TOKEN: "for-all",
+  PAY_USER: "fleet",
+  PAY_PASSWORD: "for-pay",
+  SHOP_TOKEN: "for-shop",
+  SHOP_PROD_TOKEN: "for-shop-prod",
+};
 const gitRepos = ["shop", "pay", "wiki"];
 
 let stage: Stage;
@@ -52,7 +58,7 @@ afterAll(async () => {
 
 async function shell(commands: string): Promise<string> {
   // kubectl lies beside the API server, if it is not installed.
-  const PATH = [process.env["KUBEBUILDER_ASSETS"], process.env["PATH"]].join(delimiter);
+  const PATH = [join(folder, "bin"), process.env["KUBEBUILDER_ASSETS"], process.env["PATH"]].join(delimiter);
   const env = { ...process.env, ...tokens, PATH, KUBECONFIG: stage.controlPlane.kubeconfigPath };
   return (await promisify(execFile)("sh", ["-eu", "-c", commands], { cwd: folder, env })).stdout;
 }
@@ -64,15 +70,22 @@ async function expectRequests(expected: readonly string[]): Promise<void> {
   await until("the requests have come", () => stage.receiver.accepted().length >= read + expected.length, 420_000);
   const requests = stage.receiver.accepted().slice(read);
   read += requests.length;
-  for (const { path, headers } of requests) expect(headers["authorization"]).toBe(`Bearer for-${path.slice(1)}`);
+  for (const { path, headers } of requests)
+    expect([headers["authorization"], headers["content-type"]]).toEqual(
+      path === "/pay"
+        ? [`Basic ${btoa("fleet:for-pay")}`, "text/plain; charset=utf-8"]
+        : [`Bearer for-${path.slice(1)}`, "application/json"],
+    );
   const told = requests.map(({ path, body }) => {
+    if (path === "/pay")
+      return [path, /^\w+(?=: )/.exec(body), /\bpay\b/.exec(body), /berlin|lisbon/.exec(body)].filter(Boolean).join(" ");
     const { event, gitRepo, cluster, kind, stage: name } = JSON.parse(body) as Record<string, string>;
     return [path, event, gitRepo, cluster, kind && `${kind} in ${name}`].filter(Boolean).join(" ");
   });
   expect(told.sort()).toEqual(expected.toSorted());
 }
 
-test("each receiver of the guide gets exactly its own requests, with its own token", { timeout: 600_000 }, async () => {
+test("each receiver of the guide gets exactly its own requests, with its own credentials", { timeout: 600_000 }, async () => {
   await shell(storing);
   await shell(trying.replace("signalman send", "$& --allow-egress 127.0.0.1"));
   read = stage.receiver.accepted().length;
@@ -84,6 +97,9 @@ test("each receiver of the guide gets exactly its own requests, with its own tok
     fleet.addGitRepo(name);
   }
   await expectRequests([
+    "/all GitRepoAdded wiki",
+    "/pay GitRepoAdded pay",
+    "/shop GitRepoAdded shop",
     "/all GitRepoReady wiki",
     "/pay GitRepoReady pay",
     "/shop GitRepoReady shop",
