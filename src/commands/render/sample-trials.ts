@@ -1,5 +1,4 @@
 import type { AppIdentity } from "../../core/app/apps-on.ts";
-import { project } from "../../core/fleet/project.ts";
 import type { Message } from "../../core/message/message.ts";
 import { sampleApp, sampleMessage } from "../../core/message/sample-message.ts";
 import type { Notification } from "../../core/notification/schema/notification.ts";
@@ -42,14 +41,13 @@ export function sampleTrials(
   const namespaces = new Set(placed.map((it) => it.identity.namespace).filter((it) => it !== ""));
   const resolution = resolveRules(placed);
   const resolved = (namespaces.size === 0 ? [defaultNamespace] : [...namespaces]).map((namespace) => {
-    const gitRepo = sampleGitRepo(namespace);
+    const gitRepo = { ...sampleMessage("GitRepoReady").gitRepo, namespace, labels: {} };
     const { rules: ofGitRepo, problems } = sampleRules(resolution, gitRepo);
     const ofReceivers = resolution.clusterReceiversOf(namespace).flatMap((all) => all.flatMap((it) => it.rules));
     const ofClusters = [...new Set([...resolution.clusterRulesOf(namespace), ...ofReceivers])];
     const rules = isClusterEvent(event) ? ofClusters : ofGitRepo;
     const trials = rules.map((rule) => {
-      const inNamespace = placed.filter((it) => [namespace, ""].includes(it.identity.namespace));
-      const name = chooseSampleName(rule, inNamespace, gitRepo.name);
+      const name = chooseSampleName(rule, placed, gitRepo);
       const plain = onItsHost(messageOf({ event, namespace, name, rule }, settings), { settings, account: rule.account });
       const sample: Message = event === "GitRepoReady" && mayReadEndsFailure(rule) ? { ...plain, endsFailure: true } : plain;
       const message = isGrouping(rule) ? asGroup(sample) : withAppStatuses(rule, sample);
@@ -111,11 +109,4 @@ function appOf(gitRepoName: string, { triedApp = "", triedAppNamespace = "", tri
     ...(triedAppNamespace !== "" && { namespace: triedAppNamespace }),
     ...(triedAppLabels.length > 0 && { labels: Object.fromEntries(triedAppLabels.flat()) }),
   };
-}
-
-function sampleGitRepo(namespace: string) {
-  const { uid, name, repo, branch } = sampleMessage("GitRepoReady").gitRepo;
-  const record = project({ kind: "GitRepo", metadata: { uid, name, namespace }, spec: { repo, branch } });
-  if (record?.kind !== "GitRepo") throw new Error("the sample is not a valid GitRepo");
-  return record;
 }
