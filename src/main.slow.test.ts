@@ -29,7 +29,13 @@ test("every subcommand has its command", () => {
 test("--help succeeds; a missing or unknown subcommand is an error", () => {
   expect(signalman(["--help"])).toMatchObject({ status: 0, stderr: "" });
   expect(signalman([])).toMatchObject({ status: 2, stdout: "" });
-  expect(signalman(["chekc"]).stderr).toMatch(/^signalman: there is no subcommand "chekc"\. Did you mean check\?\n/);
+  const stderr = 'signalman: there is no subcommand "chekc". Did you mean check? See "signalman --help".\n';
+  for (const args of [["chekc"], ["help", "chekc"]]) expect(signalman(args)).toEqual({ status: 2, stdout: "", stderr });
+});
+
+test("help SUBCOMMAND prints the help of that subcommand", () => {
+  expect(signalman(["help", "render"])).toEqual(signalman(["render", "--help"]));
+  expect(signalman(["help", "--help"])).toEqual(signalman(["--help"]));
 });
 
 test("--version prints the version of package.json", () => {

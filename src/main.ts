@@ -1,9 +1,9 @@
 import { once } from "node:events";
 import { setTimeout as delay } from "node:timers/promises";
-import { overview } from "./settings/settings-help.ts";
+import { describeUnknownName } from "./settings/named-list.ts";
+import { helpOf, overview } from "./settings/settings-help.ts";
 import { type Subcommand, subcommands } from "./settings/subcommands.ts";
 import { stopOnSignals } from "./stop-on-signals.ts";
-import { nearest } from "./core/text/suggest.ts";
 import { version } from "./telemetry/version.ts";
 import type { Command, Invocation } from "./commands/invocation.ts";
 
@@ -12,21 +12,19 @@ async function main([subcommand = "", ...args]: readonly string[], surroundings:
   const { stdout, stderr } = surroundings;
   const known = subcommands.find((it) => it === subcommand);
   if (known !== undefined) return (await commands[known]())({ ...surroundings, args });
-  if (["help", "--help", "-h"].includes(subcommand)) {
-    stdout.write(overview());
-    return 0;
-  }
   if (["version", "--version"].includes(subcommand)) {
     stdout.write(`signalman ${version}\n`);
     return 0;
   }
-  const meant = nearest(subcommand, subcommands);
-  if (subcommand !== "") {
-    stderr.write(
-      `signalman: there is no subcommand ${JSON.stringify(subcommand)}.${meant === null ? "" : ` Did you mean ${meant}?`}\n\n`,
-    );
+  const helpWords = new Set(["help", "--help", "-h"]);
+  const isHelp = helpWords.has(subcommand);
+  const name = isHelp ? (args.find((it) => !helpWords.has(it)) ?? "") : subcommand;
+  const topic = subcommands.find((it) => it === name);
+  if (name === "" || topic !== undefined) {
+    (isHelp ? stdout : stderr).write(topic === undefined ? overview() : helpOf(topic));
+    return isHelp ? 0 : 2;
   }
-  stderr.write(overview());
+  stderr.write(`signalman: ${describeUnknownName("subcommand", name, subcommands)} See "signalman --help".\n`);
   return 2;
 }
 

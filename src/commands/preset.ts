@@ -2,7 +2,7 @@ import { stringify } from "yaml";
 import { type PresetName, presetNames, presets } from "../core/notification/presets/presets.ts";
 import { apiVersion } from "../core/notification/schema/schema.ts";
 import { command } from "./command.ts";
-import { describeUnknownName, formatList } from "./named-list.ts";
+import { describeUnknownName, formatList } from "../settings/named-list.ts";
 
 /**
  * `preset [NAME]`: prints a preset as a Notification with all its fields, or lists the presets.
@@ -11,7 +11,8 @@ import { describeUnknownName, formatList } from "./named-list.ts";
 export const preset = command("preset", async ({ operands: [asked, ...others], stdout, misuse }) => {
   if (others.length > 0) return misuse("name only one preset.");
   const name = presetNames.find((it) => it === asked?.toLowerCase());
-  if (asked !== undefined && name === undefined) return misuse(describeUnknownName("preset", asked, presetNames));
+  if (asked !== undefined && name === undefined)
+    return misuse(`${describeUnknownName("preset", asked, presetNames)} There are: ${presetNames.join(", ")}.`);
   const list = presetNames.map((it) => ({ name: it, description: presets[it].description }));
   stdout.write(name === undefined ? formatList(list) : asNotification(name));
   return 0;

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { command } from "./command.ts";
-import { describeUnknownName, formatList } from "./named-list.ts";
+import { describeUnknownName, formatList } from "../settings/named-list.ts";
 
 const folder = new URL("../../docs/recipes/", import.meta.url);
 
@@ -12,12 +12,11 @@ const folder = new URL("../../docs/recipes/", import.meta.url);
 export const recipe = command("recipe", async ({ operands: [asked, ...others], stdout, misuse }) => {
   if (others.length > 0) return misuse("name only one recipe.");
   const recipes = await readIndex();
+  const names = recipes.map((it) => it.name);
   // The argument only selects a row of the index, so it cannot lead to a file outside the folder.
   const found = recipes.find((it) => it.name === toName(asked ?? ""));
-  if (asked !== undefined && found === undefined) {
-    const names = recipes.map((it) => it.name);
-    return misuse(describeUnknownName("recipe", toName(asked), names));
-  }
+  if (asked !== undefined && found === undefined)
+    return misuse(`${describeUnknownName("recipe", toName(asked), names)} There are: ${names.join(", ")}.`);
   stdout.write(found === undefined ? formatList(recipes) : await readFile(new URL(found.file, folder), "utf8"));
   return 0;
 });

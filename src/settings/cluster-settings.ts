@@ -7,6 +7,7 @@ const listing: readonly Subcommand[] = ["doctor", "status", "history", "board"];
 /** The subcommands for which a namespace is that of GitRepos. For the other two, it is Signalman's own. */
 const ofGitRepos: readonly Subcommand[] = ["render", "send", "explain", "record", ...listing];
 const all: readonly Subcommand[] = ["run", "setup", ...ofGitRepos];
+const namespaceOfFiles = "Namespace of --gitrepo, and of a Notification that names none. Default for the sample: fleet-default.";
 
 /** The part of `settingsTable` that chooses a cluster and a namespace. Its flags are spelled as in kubectl. */
 export const clusterSettings = {
@@ -30,7 +31,8 @@ export const clusterSettings = {
     placeholder: "NAME",
     parse: parseName({ max: 63 }),
     usedBy: ["run", "setup"],
-    description: "Namespace of the Lease (run) or of the Secret (setup). Default: the Pod's own (run only), else signalman.",
+    description: "Namespace of the Lease. Default: the Pod's own, else signalman.",
+    descriptionFor: { setup: "Namespace of the Secret. Default: signalman." },
   },
   installNamespace: {
     flag: "signalman-namespace",
@@ -46,8 +48,14 @@ export const clusterSettings = {
     placeholder: "NAME",
     parse: parseName({ max: 63 }),
     usedBy: ofGitRepos,
-    description:
-      "Namespace of the GitRepos, and of a Notification whose file names none. Default: that of the context; for status, doctor and record, all; for a sample, fleet-default.",
+    description: "Namespace of the GitRepos. Default: all.",
+    descriptionFor: {
+      render: namespaceOfFiles,
+      send: namespaceOfFiles,
+      history: "Namespace of the GitRepos. Default: that of the context, or all if it has no history.",
+      explain: "Namespace of the GitRepo. Default: that of the context, or the GitRepo's own if the context's has no GitRepos.",
+      board: "Namespace of the GitRepos. Default: that of the context.",
+    },
   },
   allNamespaces: {
     flag: "all-namespaces",

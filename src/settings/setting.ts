@@ -19,5 +19,9 @@ export interface Setting {
   readonly fallback?: unknown;
   readonly isSecret?: boolean;
   readonly usedBy: readonly Subcommand[];
+  /** The usage line shows the flag. The subcommand itself reports that it is missing. */
+  readonly isRequired?: boolean;
+  /** It names no subcommand. Where the meaning differs, `descriptionFor` replaces it. */
   readonly description: string;
+  readonly descriptionFor?: Readonly<Partial<Record<Subcommand, string>>>;
 }

@@ -1,3 +1,5 @@
+import { clusterSettings } from "./cluster-settings.ts";
+import { formatList } from "./named-list.ts";
 import type { Setting } from "./setting.ts";
 import { settingsTable } from "./settings-table.ts";
 import { type Subcommand, subcommands, subcommandTexts } from "./subcommands.ts";
@@ -7,33 +9,51 @@ const width = 100;
 
 /** `signalman --help`. */
 export function overview(): string {
-  const rows = subcommands.map(
-    (subcommand) => [`${subcommand} ${subcommandTexts[subcommand].operands}`.trim(), subcommandTexts[subcommand].does] as const,
-  );
-  return `Usage: signalman SUBCOMMAND [FLAGS] …\n\n${rows.map(row).join("")}\nsignalman SUBCOMMAND --help lists a subcommand's flags and variables. signalman --version prints the version.\n`;
+  const list = formatList(subcommands.map((it) => ({ name: `  ${it}`, description: subcommandTexts[it].summary })));
+  return `Usage: signalman SUBCOMMAND [FLAGS]\n\n${list}\n"signalman help SUBCOMMAND" shows examples and flags. "signalman --version" prints the version.\n`;
 }
 
-/** `signalman SUBCOMMAND --help`: every flag and variable of the subcommand. */
+/** `signalman SUBCOMMAND --help`. */
 export function helpOf(subcommand: Subcommand): string {
-  const { operands, does } = subcommandTexts[subcommand];
-  const rows = entries.filter((it) => it.usedBy.includes(subcommand)).map((it) => [callOf(it), it.description] as const);
-  const all = [...rows, ["-h, --help", "Shows this help."] as const];
-  return `Usage: signalman ${subcommand} [FLAGS] ${operands}`.trimEnd() + `\n\n${wrap(does, 0)}\n\n${all.map(row).join("")}`;
+  const { summary, details, examples } = subcommandTexts[subcommand];
+  const used = entries.filter((it) => it.usedBy.includes(subcommand));
+  const flags = used.filter((it) => it.flag !== undefined);
+  const toRow = (it: Setting) => `  ${callOf(it)}\n${wrap(describeSetting(it, subcommand), 6)}`;
+  const sections = Object.entries({
+    Examples: examples.map((it) => `  signalman ${subcommand} ${it}`.trimEnd()),
+    Flags: flags.filter((it) => !isShared(it)).map(toRow),
+    "Shared flags": flags.filter(isShared).map(toRow),
+    Variables: used.filter((it) => it.flag === undefined).map(toRow),
+  }).flatMap(([title, rows]) => (rows.length === 0 ? [] : [`${title}:`, ...rows].join("\n")));
+  return `${[`Usage: ${formatUsage(subcommand)}`, wrap(`${summary}. ${details}`, 0), ...sections].join("\n\n")}\n`;
 }
 
-/** `--port NUMBER, PORT`. */
+export function formatUsage(subcommand: Subcommand): string {
+  const used = entries.filter((it) => it.usedBy.includes(subcommand));
+  const flags = [...used.filter((it) => it.isRequired === true).map(flagOf), used.length === 0 ? "" : "[FLAGS]"];
+  return ["signalman", subcommand, subcommandTexts[subcommand].operands, ...flags].filter((it) => it !== "").join(" ");
+}
+
+export function describeSetting({ description, descriptionFor }: Setting, subcommand: Subcommand): string {
+  return descriptionFor?.[subcommand] ?? description;
+}
+
+/** kubectl's flags, and those with which a subcommand repeats a setting of the installed Signalman. */
+function isShared(setting: Setting): boolean {
+  const isOfInstall = setting.usedBy.includes("run") && setting.usedBy.length > 1 && setting.descriptionFor === undefined;
+  return isOfInstall || Object.values<Setting>(clusterSettings).includes(setting);
+}
+
+/** `--port NUMBER (or PORT)`. */
 function callOf(setting: Setting): string {
-  return [flagOf(setting), setting.variable ?? ""].filter((it) => it !== "").join(", ");
+  const { flag, variable = "" } = setting;
+  return flag === undefined ? variable : flagOf(setting) + (variable && ` (or ${variable})`);
 }
 
 /** `-n, --namespace NAME`; "" if there is only a variable. */
 export function flagOf({ flag, short, placeholder }: Setting): string {
   if (flag === undefined) return "";
   return `${short === undefined ? "" : `-${short}, `}--${flag}${placeholder === undefined ? "" : ` ${placeholder}`}`;
-}
-
-function row([call, description]: readonly [string, string]): string {
-  return `  ${call}\n${wrap(description, 6)}\n`;
 }
 
 function wrap(text: string, indent: number): string {

@@ -21,8 +21,8 @@ import { workloadSettings } from "./workload-settings.ts";
 const checkinIntervalMaxMs = 86_400_000;
 
 const gitHub: readonly Subcommand[] = ["run", "render", "send", "explain"];
-/** The subcommands that must know where GitHub is. */
-const gitHubHosts: readonly Subcommand[] = [...gitHub, "replay", "setup"];
+/** The subcommands that match GitRepos to a GitHub host. */
+const gitHubHosts: readonly Subcommand[] = [...gitHub, "replay"];
 /** The subcommands that call addresses from Notifications. */
 const egressGuarded: readonly Subcommand[] = ["run", "send", "explain"];
 export const logLevels = ["trace", "debug", "info", "warn", "error", "fatal"] as const;
@@ -110,12 +110,13 @@ export const settingsTable = {
     placeholder: "TOKEN",
     isSecret: true,
     usedBy: [...gitHub, "wait"],
-    description: "Used instead of a GitHub App. For wait, any token that can read commit statuses, such as the workflow's own.",
+    description: "Token for GitHub, used instead of a GitHub App.",
+    descriptionFor: { wait: "Any token that can read commit statuses, such as the workflow's own." },
   },
   gheHost: {
     variable: "GHE_HOST",
     placeholder: "HOST",
-    usedBy: [...gitHubHosts, "wait"],
+    usedBy: [...gitHubHosts, "setup", "wait"],
     description: "Host of your GitHub, as in github.example.com or acme.ghe.com. Default: github.com.",
   },
   gheSshHost: {
@@ -129,7 +130,7 @@ export const settingsTable = {
     variable: "GITHUB_API_URL",
     placeholder: "URL",
     parse: parseUrl,
-    usedBy: [...gitHubHosts, "wait"],
+    usedBy: [...gitHubHosts, "setup", "wait"],
     description: "Base URL of GitHub's API, if neither github.com nor GHE_HOST gives the right one.",
   },
   extraAuthorities: {
@@ -173,7 +174,7 @@ export const settingsTable = {
     parse: parseAllowedEgress,
     isList: true,
     fallback: [],
-    usedBy: egressGuarded,
+    usedBy: [...egressGuarded, "render"],
     description:
       "Allows webhooks to addresses and hosts (including subdomains) that would otherwise be refused. Can be repeated.",
   },
@@ -204,7 +205,8 @@ export const settingsTable = {
     parse: parseInteger({ min: 0, max: 65_535 }),
     fallback: 3000,
     usedBy: ["run", "demo", "setup"],
-    description: "Port for GitHub's webhooks (run) or for the web page (demo, setup). 0 picks a free port. Default: 3000.",
+    description: "Port of the web page. 0 picks a free port. Default: 3000.",
+    descriptionFor: { run: "Port for GitHub's webhooks. 0 picks a free port. Default: 3000." },
   },
   opsPort: {
     flag: "ops-port",

@@ -3,12 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { samplePrivateKey } from "../../test/support/samples/private-key.ts";
-import { helpOf, overview } from "./settings-help.ts";
 import { readSettings, type Settings } from "./settings.ts";
 import { refusals } from "./settings-refusals.ts";
 import type { Setting } from "./setting.ts";
 import { settingsTable } from "./settings-table.ts";
-import { subcommands } from "./subcommands.ts";
 
 const app = { APP_ID: "7", PRIVATE_KEY: samplePrivateKey, WEBHOOK_SECRET: "hush" };
 
@@ -258,17 +256,6 @@ describe("refusal to start", () => {
 });
 
 describe("help", () => {
-  test("names every flag and variable of the subcommand", () => {
-    const all: readonly Setting[] = Object.values(settingsTable);
-    for (const subcommand of subcommands) {
-      for (const { flag, variable } of all.filter((it) => it.usedBy.includes(subcommand))) {
-        if (flag !== undefined) expect(helpOf(subcommand)).toContain(`--${flag}`);
-        if (variable !== undefined) expect(helpOf(subcommand)).toContain(variable);
-      }
-      expect(overview()).toContain(subcommand);
-    }
-  });
-
   test("is asked for with --help and -h, whatever else is there", () => {
     expect(readSettings("run", { args: ["--help"], env: {} })).toEqual({ kind: "help" });
     expect(readSettings("run", { args: ["-h", "--nonsense"], env: {} })).toEqual({ kind: "help" });

@@ -35,14 +35,15 @@ export const subcommandSettings = {
     fallback: "text",
     usedBy: ["check"],
     description:
-      "How errors are printed: text (a line each), json (one object), github (annotations of GitHub Actions). Default: text.",
+      "How errors are printed: text (file:line:column: message [code]), json (one object), github (annotations of GitHub Actions). Default: text.",
   },
   event: {
     flag: "event",
     placeholder: "EVENT",
     parse: parseEvent,
     usedBy: trying,
-    description: `Event type: ${eventTypes.join(", ")}. Required.`,
+    isRequired: true,
+    description: `Event type: ${eventTypes.join(", ")}.`,
   },
   gitRepo: {
     flag: "gitrepo",
@@ -124,7 +125,7 @@ export const subcommandSettings = {
     parse: parseRepositoryName,
     fallback: null,
     usedBy: ["wait"],
-    description: "The repository that has the commit. GitHub Actions sets the variable to the workflow's own.",
+    description: "The repository that has the commit. Required outside GitHub Actions, which sets the variable.",
   },
   commit: {
     flag: "commit",
@@ -132,15 +133,14 @@ export const subcommandSettings = {
     placeholder: "SHA",
     parse: parseCommit,
     usedBy: ["wait"],
-    description:
-      "Full SHA of the commit to wait for. GitHub Actions sets the variable to the commit that triggered the workflow (for a push, the newest).",
+    description: "Full SHA of the commit. Required outside GitHub Actions, which sets the variable to the workflow's commit.",
   },
   context: {
     flag: "context",
     placeholder: "NAME",
     usedBy: ["wait"],
-    description:
-      "Name of the commit's status, as GitHub shows it: fleet/NAMESPACE/GITREPO, with target.name in brackets. Required.",
+    isRequired: true,
+    description: "Name of the commit's status, as GitHub shows it: fleet/NAMESPACE/GITREPO, with target.name in brackets.",
   },
   gitHost: {
     flag: "git-host",
@@ -227,6 +227,7 @@ export const subcommandSettings = {
     isList: true,
     fallback: [],
     usedBy: ["replay"],
+    isRequired: true,
     description: "File with the Notifications to apply. Can be repeated.",
   },
   commits: {
@@ -240,6 +241,6 @@ export const subcommandSettings = {
     fallback: false,
     usedBy: ["replay"],
     description:
-      "Simulates asking GitHub for the branch head, as run does if it can, so successes come sooner. Otherwise a later poll by Fleet confirms a commit.",
+      "Simulates asking GitHub for the branch head, so successes come sooner. Otherwise a later poll by Fleet confirms a commit.",
   },
 } as const satisfies Readonly<Record<string, Setting>>;

@@ -1,81 +1,109 @@
-/** The purpose of each subcommand, and the arguments that it takes after its flags. */
+/**
+ * The help of each subcommand, in the order in which a new user needs them. `summary` is its line in `signalman --help`, and
+ * `details` continues it. `operands` and `examples` are what follows the subcommand's name.
+ */
 export const subcommandTexts = {
-  run: {
-    operands: "",
-    does: "Watches Fleet, reports what was deployed where, and receives GitHub's webhooks. Runs until it is stopped.",
-  },
   demo: {
     operands: "",
-    does: "Runs Signalman against a simulated cluster, Fleet and GitHub, with a page in the browser.",
+    summary: "Runs Signalman against a simulated cluster, Fleet and GitHub",
+    details: "Serves a page where you can watch and change the simulation.",
+    examples: ["", "--once"],
   },
   doctor: {
     operands: "",
-    does:
-      "Shows what Signalman will do in your fleet: stages, production, apps in trouble, git hosts and Helm values. After the install, " +
-      "also shows what keeps a message from arriving, with the remedy. It only reads. Exit codes: 0 nothing found; " +
-      "1 something cannot arrive; 2 wrong usage; 3 nothing found, but you may not read all that it checks.",
-  },
-  check: {
-    operands: "FILE…",
-    does:
-      "Checks Notifications without a cluster: files, folders, or - for the standard input. Prints one line per error, as " +
-      "file:line:column: message [code]. Exits with 1 if there are errors, 2 for wrong usage or an unreadable file.",
-  },
-  render: {
-    operands: "FILE…",
-    does: "Prints the exact HTTP requests that Notifications would send for a sample rollout, or for a GitRepo's current state. Masks secrets. Sends nothing.",
-  },
-  send: {
-    operands: "FILE…",
-    does:
-      "Tests a receiver by sending the requests that render prints, for a sample rollout or a GitRepo's current state. " +
-      "Prints each result, and exits with 1 if a message was not delivered. Does not change what signalman run sends.",
-  },
-  recipe: {
-    operands: "[NAME]",
-    does: "Prints a recipe: a Notification for a service such as Slack, ready for kubectl apply. Without a name, lists the recipes.",
-  },
-  preset: {
-    operands: "[NAME]",
-    does: "Prints a webhook's preset as a full Notification, for your own wording. Without a name, lists the presets.",
-  },
-  explain: {
-    operands: "[NAMESPACE/]GITREPO",
-    does:
-      "Shows whether a GitRepo's commit is deployed. If not, shows what it waits for and since when, and exits with 1. " +
-      "If it can ask the git host, also shows a newer commit of the branch that Fleet has not seen. " +
-      "With --notifications, shows what is sent for the GitRepo, and by which Notification.",
-  },
-  status: {
-    operands: "[APP | NAMESPACE/GITREPO]",
-    does:
-      "Shows what runs where, and since when, as a table of apps and stages. With --pull-request or --commit, shows where " +
-      "that change is, and where not yet. Reads the history that a Notification keeps.",
-  },
-  history: {
-    operands: "[APP | NAMESPACE/GITREPO]",
-    does: "Lists the rollouts of an app or a GitRepo, or of all, newest first. With --at, shows what ran at that time.",
-  },
-  board: {
-    operands: "",
-    does: "Serves a page that shows what runs where, each app's timeline, and each rollout. It only reads, with your kubeconfig.",
-  },
-  wait: {
-    operands: "",
-    does:
-      "Waits until a commit is deployed, without access to the cluster. Follows Signalman's commit status and prints each change. " +
-      "Exit codes: 0 deployed, possibly as part of a newer commit; 1 failed or rolled back; 2 wrong usage, or GitHub refused the request; 3 timed out.",
-  },
-  record: { operands: "FILE", does: "Writes a recording of the cluster's Fleet objects: no Secrets, no contents of bundles." },
-  replay: {
-    operands: "FILE…",
-    does: "Runs Signalman on recordings, without waiting in real time, and prints every request that would be sent, one JSON line each.",
+    summary: "Shows what Signalman will do in your fleet, and what blocks a message",
+    details:
+      "Lists stages, production, failing apps, git hosts and Helm values, and the remedy for each problem. It only reads. " +
+      "Exit codes: 0 nothing found; 1 something cannot arrive; 2 wrong usage; 3 nothing found, but you may not read all that it checks.",
+    examples: ["", "--context rancher -n fleet-default -o wide"],
   },
   setup: {
     operands: "",
-    does:
-      "Creates the GitHub App and stores its keys in the Secret signalman-github-app. Serves a local page where you review " +
-      "the GitHub App's permissions and continue to GitHub. Prints no secrets.",
+    summary: "Creates the GitHub App, and stores its keys in a Secret",
+    details: "Serves a local page where you review the permissions. The Secret is signalman-github-app. Prints no secrets.",
+    examples: ["--organization acme", "--organization acme --public-url https://signalman.example.com"],
+  },
+  recipe: {
+    operands: "[NAME]",
+    summary: "Prints a ready Notification for Slack, PagerDuty or another service",
+    details: "Its first lines name the Secret that it needs. Without a name, lists the recipes.",
+    examples: ["", "slack | kubectl apply -f -", "pagerduty > pagerduty.yaml"],
+  },
+  preset: {
+    operands: "[NAME]",
+    summary: "Prints a webhook preset with its templates, for your own wording",
+    details: "The output is a full Notification. Without a name, lists the presets.",
+    examples: ["", "slack > slack.yaml"],
+  },
+  check: {
+    operands: "FILE…",
+    summary: "Validates Notifications without a cluster",
+    details:
+      "Reads files, folders, or - for the standard input. Exit codes: 1 errors found; 2 wrong usage or an unreadable file.",
+    examples: ["slack.yaml", "notifications/ --output github"],
+  },
+  render: {
+    operands: "FILE…",
+    summary: "Prints the HTTP requests that Notifications would send",
+    details: "Uses a sample rollout, masks secrets, and sends nothing. Only --gitrepo needs a cluster, credentials or a proxy.",
+    examples: ["slack.yaml --event AppFailed --stage prod", "hook.yaml --event GitRepoReady --gitrepo fleet-default/shop"],
+  },
+  send: {
+    operands: "FILE…",
+    summary: "Sends a test message to the destinations of Notifications",
+    details:
+      "Prints each request and its result, and exits with 1 if one was not delivered. Does not affect the installed Signalman.",
+    examples: ["slack.yaml --event AppFailed --stage prod", "hook.yaml --event BundleFailed --allow-egress 127.0.0.1"],
+  },
+  status: {
+    operands: "[APP | NAMESPACE/GITREPO]",
+    summary: "Shows what runs where, and since when",
+    details: "Prints a table of apps and stages, from the history that a Notification keeps.",
+    examples: ["", "web", "--pull-request 12"],
+  },
+  history: {
+    operands: "[APP | NAMESPACE/GITREPO]",
+    summary: "Lists rollouts, newest first",
+    details: "Without a name, lists those of all apps.",
+    examples: ["web", "-A --at 'yesterday 14:30'"],
+  },
+  explain: {
+    operands: "[NAMESPACE/]GITREPO",
+    summary: "Shows whether a GitRepo's commit is deployed, or what it waits for",
+    details: "Exits with 1 if it is not deployed. If it can ask the git host, also shows a newer commit that Fleet has not seen.",
+    examples: ["fleet-default/shop", "shop --notifications"],
+  },
+  board: {
+    operands: "",
+    summary: "Serves a web page of apps, stages and rollouts",
+    details: "It only reads, with your kubeconfig.",
+    examples: ["-A", "-n fleet-default --port 8080"],
+  },
+  wait: {
+    operands: "",
+    summary: "Waits until a commit is deployed, without access to the cluster",
+    details:
+      "Follows Signalman's commit status and prints each change. " +
+      "Exit codes: 0 deployed, possibly as part of a newer commit; 1 failed or rolled back; 2 wrong usage, or GitHub rejected the request; 3 timed out.",
+    examples: ['--context fleet/fleet-default/shop --repository acme/shop --commit "$(git rev-parse HEAD)"'],
+  },
+  record: {
+    operands: "FILE",
+    summary: "Records the cluster's Fleet objects, for a bug report",
+    details: "Runs until you press Ctrl-C. The file has no Secrets and no contents of bundles.",
+    examples: ["fleet.jsonl.gz"],
+  },
+  replay: {
+    operands: "FILE…",
+    summary: "Prints the requests that Notifications would send for a recording",
+    details: "Prints one JSON line for each request. Sends nothing, and does not wait in real time.",
+    examples: ["fleet.jsonl.gz --notification slack.yaml"],
+  },
+  run: {
+    operands: "",
+    summary: "Watches Fleet and reports deployments; the Helm chart starts this",
+    details: "Also receives GitHub's webhooks. Runs until it is stopped.",
+    examples: ["--no-app --log-level debug"],
   },
 };
 

@@ -7,6 +7,5 @@ export function formatList(items: readonly { name: string; description: string }
 
 export function describeUnknownName(kind: string, asked: string, names: readonly string[]): string {
   const meant = nearest(asked, names);
-  const hint = meant === null ? "" : ` Did you mean ${meant}?`;
-  return `there is no ${kind} ${JSON.stringify(asked)}.${hint} There are: ${names.join(", ")}.`;
+  return `there is no ${kind} ${JSON.stringify(asked)}.${meant === null ? "" : ` Did you mean ${meant}?`}`;
 }
