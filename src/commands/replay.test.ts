@@ -5,6 +5,7 @@ import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { runCommand } from "../../test/repository/docs/run-command.ts";
 import { replay } from "./replay.ts";
+import type { ReplayedRequest } from "./replay/replay-recording.ts";
 
 const recording = "test/recordings/0.16.1-01-first-deploy.jsonl.gz";
 
@@ -122,6 +123,45 @@ test("a Notification that is about none of the recording's GitRepos is named", a
       "stdout": "",
     }
   `);
+});
+
+/** The requests about `events`, and those of a gate, as `event cluster` or as the gate's description. */
+async function replayedAs(name: string, events: string): Promise<readonly string[]> {
+  const destinations = `
+    - { name: hook, events: [${events}], webhook: { url: "https://hooks.example.com/x" } }
+    - { name: gate, github: { commitStatus: { healthyFor: 2h } } }`;
+  const args = [`test/recordings/${name}.jsonl.gz`, "--notification", "-"];
+  const { stdout } = await runCommand(replay, args, notification("", destinations));
+  const requests = stdout
+    .trimEnd()
+    .split("\n")
+    .map((it) => JSON.parse(it) as ReplayedRequest);
+  return requests.map((it) => (it.request.body as { description?: string }).description ?? `${it.event} ${it.cluster}`.trim());
+}
+
+test.each(["0.16.1-01-first-deploy", "0.13.15-02-second-commit"])(
+  "no cluster goes offline only because %s ends",
+  async (name) => {
+    const lines = await replayedAs(name, "ClusterOffline, GitRepoReady");
+    expect(lines).toContain("GitRepoReady");
+    expect(lines.filter((it) => /ClusterOffline|does not check in/.test(it))).toEqual([]);
+  },
+);
+
+test.each([
+  ["beside-gitea/keep", "edge"],
+  ["0.16.1-05b-fix-while-an-agent-is-away", "display-d2"],
+])("only the agent that went silent within %s is reported", async (name, cluster) => {
+  const lines = await replayedAs(name, "ClusterOffline");
+  expect(lines.filter((it) => it.startsWith("ClusterOffline"))).toEqual([`ClusterOffline ${cluster}`]);
+});
+
+test("an agent that was restarted shortly before the end does not go offline", async () => {
+  expect((await replayedAs("0.16.1-68-only-cluster-offline", "ClusterOffline")).join()).not.toContain("ClusterOffline");
+});
+
+test("a deadline still passes after the end of a recording", async () => {
+  expect(await replayedAs("0.13.15-29-three-partitions-first-stuck", "GitRepoFailed")).toContain("GitRepoFailed");
 });
 
 function notification(namespace: string, destinations: string): string {

@@ -1,4 +1,4 @@
-import { newCoreState } from "../../core/state/core-state.ts";
+import { type CoreState, newCoreState } from "../../core/state/core-state.ts";
 import { anyRepository } from "../../core/notification/resolving/repository-policy.ts";
 import type { Send } from "../../core/delivery/stream/effect.ts";
 import { contentOf } from "../../kubernetes/versions/bundle-versions.ts";
@@ -15,6 +15,7 @@ import type { Workloads } from "../../kubernetes/workloads/connect-workloads.ts"
 import type { HistoryStore } from "../../ports/ports.ts";
 import { assumedIo, type ShownRequest } from "../assumed-io.ts";
 import { assumedSite } from "../assumed-site.ts";
+import { continueCheckins } from "./continue-checkins.ts";
 import { type Branch, polledHead } from "./polled-head.ts";
 import { MemoryDeliveryStore } from "./memory-delivery-store.ts";
 import { type RecordedCommit, RecordedCommits } from "./recorded-commits.ts";
@@ -39,7 +40,7 @@ export interface ReplayedRequest {
 
 /** The initial objects of a recording arrive within this time, over several watches. Until then the state is incomplete. */
 const initialMs = 100;
-/** The clock runs on after the last line until nothing is left to do, but not longer than this. */
+/** The clock runs on for this long after the last line. */
 const longestRunOnMs = 86_400_000;
 
 export interface Replay {
@@ -91,8 +92,7 @@ export async function replayRecording(
     store: new MemoryDeliveryStore(),
     host: recordedReader({ commits: recorded.commits, settings, clock, headOf }),
     io: (send) => {
-      const show = (request: ShownRequest) =>
-        isOfItsEnd(send, recording) || onRequest(replayed(send, request, clock.now() - recording.startedMs));
+      const show = (request: ShownRequest) => onRequest(replayed(send, request, clock.now() - recording.startedMs));
       return {
         ...assumedIo({ settings, account: send.rule.account, slots, hosts, onRequest: show }),
         ...(histories && { histories }),
@@ -119,19 +119,14 @@ export async function replayRecording(
   const engine = new Engine({ state, clock, actor });
   engine.feed({ kind: "loaded", documents: [] });
   for (const object of notifications) engine.feed({ kind: "notification", change: { kind: "put", object } });
-  await play({ engine, clock, recording, runOnMs, checkinIntervalMs: settings.agentCheckinIntervalMs });
+  await play({ state, engine, clock, recording, runOnMs, checkinIntervalMs: settings.agentCheckinIntervalMs });
   engine.stop();
   abort.abort();
   if (defects.length > 0) throw new Error(`This is a bug in Signalman, please report it: ${defects[0]}`);
 }
 
-/** All clusters stop checking in when a recording ends. Only a destination that lists the event is shown that. */
-function isOfItsEnd({ rule, message }: Send, { startedMs, changes }: Recording): boolean {
-  const isAfterEnd = message.createdMs > startedMs + (changes.at(-1)?.ms ?? 0);
-  return isAfterEnd && message.event === "ClusterOffline" && rule.hasPresetEvents === true;
-}
-
 interface Playing {
+  readonly state: CoreState;
   readonly engine: Engine;
   readonly clock: VirtualClock;
   readonly recording: Recording;
@@ -139,7 +134,7 @@ interface Playing {
   readonly checkinIntervalMs: number | undefined;
 }
 
-async function play({ engine, clock, recording, runOnMs, checkinIntervalMs }: Playing): Promise<void> {
+async function play({ state, engine, clock, recording, runOnMs, checkinIntervalMs }: Playing): Promise<void> {
   const firstMs = recording.changes[0]?.ms ?? 0;
   const reading = { secretValueUsers: new SecretValueUsers(), checkinIntervalMs };
   let isSynced = false;
@@ -164,6 +159,7 @@ async function play({ engine, clock, recording, runOnMs, checkinIntervalMs }: Pl
     await engine.idle();
   }
   if (!isSynced) await sync(firstMs + initialMs);
+  continueCheckins(state, engine, clock);
   const endMs = clock.now() + runOnMs;
   while (clock.nextMs() <= endMs) {
     clock.moveTo(clock.nextMs());

@@ -103,11 +103,8 @@ describe("events about the GitRepo itself", () => {
   });
 });
 
-test("each agent that stops checking in is reported offline once", async () => {
-  const last = { d1: "13:12", d2: "13:12", d3: "13:11" };
-  expect((await reported("02-second-commit", ["ClusterOffline", "ClusterOnline"])).toSorted()).toEqual(
-    Object.entries(last).map(([name, time]) => {
-      return `ClusterOffline · cluster fleet-default/display-${name}: offline; its agent's last check-in was on 2026-11-23 at ${time} UTC`;
-    }),
-  );
+test("an agent that stops checking in is reported offline once", async () => {
+  expect(await reported("05b-fix-while-an-agent-is-away", ["ClusterOffline", "ClusterOnline"])).toEqual([
+    "ClusterOffline · cluster fleet-default/display-d2: offline; its agent's last check-in was on 2026-11-23 at 13:10 UTC",
+  ]);
 });

@@ -10,10 +10,16 @@ function specOf(name: string): RecipeSpec {
   return { destinations: [{ ...it, ...changes }] };
 }
 
+/** The cluster south has none of these apps, and goes silent during the recording. That is a third cause. */
+function withoutSouth(recording: Recording): Recording {
+  const changes = recording.changes.filter((it) => (it.object as { metadata: { name?: string } }).metadata.name !== "south");
+  return { ...recording, changes };
+}
+
 describe("many: six apps, each with its GitRepo", () => {
   let heard: Awaited<ReturnType<typeof heardIn>>;
   beforeAll(async () => {
-    heard = await heardIn("many", undefined, { hasTargets: false, specOf });
+    heard = await heardIn("many", undefined, { hasTargets: false, specOf, edit: withoutSouth });
   });
 
   test("the chat has one message for each cause, and one for its end", () => {
