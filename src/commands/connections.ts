@@ -61,7 +61,7 @@ export class Connections {
   }
 
   http(): Promise<HttpClient> {
-    this.#http ??= import("./start-http-client.ts").then((it) => it.startHttpClient(this.#settings));
+    this.#http ??= import("./start-http-client.ts").then((it) => it.startHttpClient({ ...this.#settings, isInteractive: true }));
     return this.#http;
   }
 

@@ -133,7 +133,7 @@ test("what was not delivered: 1, and why", async () => {
     told.push(`${exitCode} ${stderr}`);
   }
   expect(told.join("")).toMatchInlineSnapshot(`
-    "1 signalman send: Notification fleet-default/deployments, destination "chat" was not delivered: Secret fleet-default/hook does not exist. Create it with the key "token"; Signalman checks again within a minute. [SecretMissing]
+    "1 signalman send: Notification fleet-default/deployments, destination "chat" was not delivered: Secret fleet-default/hook does not exist. Create it with the key "token". [SecretMissing]
     1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks answered 401. Check auth and its Secret. [Unauthorized]
     1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks answered 503; run would try again [Retrying]
     1 signalman send: Notification fleet-default/deployments, destination "plain" may not have been delivered: lost the connection to hooks (UND_ERR_SOCKET) [Retrying]
@@ -205,9 +205,20 @@ spec: { destinations: [{ name: one, webhook: { url: "${stage.receiverUrl}" } }, 
   `);
 });
 
-test("a loopback address is refused as run refuses it", async () => {
-  const ran = await runCommand(send, ["-", "--event=GitRepoReady", "--destination=plain"], notificationTo(stage.receiverUrl));
-  expect(ran.exitCode).toBe(1);
-  expect(ran.stderr).toContain("[EgressRefused]");
+test("a blocked request is marked as not sent, and the remedy is a flag that works", async () => {
+  const args = ["-", "--event=GitRepoReady", "--destination=plain"];
+  const { exitCode, stdout, stderr } = await runCommand(send, args, notificationTo(stage.receiverUrl));
+  expect([exitCode, stdout.trimEnd().split("\n").at(-1)]).toEqual([1, "# not sent"]);
+  expect(stderr).toContain("is a loopback address. Add --allow-egress 127.0.0.1. [EgressRefused]");
   expect(stage.receiver.requests).toEqual([]);
+  const allowed = await runCommand(send, [...args, "--allow-egress", "127.0.0.1"], notificationTo(stage.receiverUrl));
+  expect(allowed.exitCode).toBe(0);
+});
+
+test.each([
+  ["refuse", "# not sent"],
+  ["resetAfter", "# no answer"],
+] as const)("a receiver that does %s gives %s", async (kind, comment) => {
+  stage.receiver.behave({ kind });
+  expect((await sent("--destination=plain")).stdout.trimEnd().split("\n").at(-1)).toBe(comment);
 });

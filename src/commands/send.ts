@@ -95,9 +95,12 @@ function reasonOf({ outcome, silence }: SentTrial): string {
 }
 
 /** The requests as blocks of an `.http` file, with each response status as a comment. */
-function asText({ requests }: SentTrial, trial: Trial): string {
-  const blocks = requests.map(({ request, status }) => {
-    return `${shownRequest(request, trial)}# ${status === null ? "no answer" : `answered ${status}`}\n\n`;
+function asText(sent: SentTrial, trial: Trial): string {
+  const blocks = sent.requests.map(({ request, status }, index) => {
+    // The outcome is that of the last request. It is "unknown" if that one may have arrived.
+    const isUnsent = index === sent.requests.length - 1 && verdictOf(sent) === "refused";
+    const result = status === null ? (isUnsent ? "not sent" : "no answer") : `answered ${status}`;
+    return `${shownRequest(request, trial)}# ${result}\n\n`;
   });
   return blocks.join("");
 }

@@ -10,6 +10,8 @@ export interface EgressSettings {
    * it).
    */
   readonly allow: readonly string[];
+  /** True if whoever reads a refusal has typed the command, and can add the flag. */
+  readonly isInteractive?: boolean;
 }
 
 /** A connection that the guard refused before it was made. `reason` has the remedy. */
@@ -77,10 +79,11 @@ export function createEgressGuard(settings: EgressSettings): EgressGuard {
     if (cidrs.some((cidr) => matches(inner, cidr) || matches(parsed, cidr))) return null;
     const range = rangeOf(inner);
     if (publicRanges.has(range)) return null;
-    if (!privateRanges.has(range)) return `${address} is ${inArticle(range)} address. ${remedy(address)}`;
+    const remedy = `${settings.isInteractive === true ? "Add" : "Only an administrator can allow it:"} --allow-egress ${address}.`;
+    if (!privateRanges.has(range)) return `${address} is ${inArticle(range)} address. ${remedy}`;
     return !settings.strict || trustsName(host)
       ? null
-      : `${address} is ${inArticle(range)} address, and --strict-egress is set. ${remedy(address)}`;
+      : `${address} is ${inArticle(range)} address, and --strict-egress is set. ${remedy}`;
   }
   return { refusal, trustsName };
 }
@@ -143,8 +146,4 @@ function inArticle(range: string): string {
     teredo: "a Teredo",
   };
   return words[range] ?? `a ${range}`;
-}
-
-function remedy(address: string): string {
-  return `Only an administrator can allow it: --allow-egress ${address}.`;
 }

@@ -5,6 +5,7 @@ import type { DestinationIo } from "../../destinations/destination.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
 import { shownHeaders } from "../../hosts/github/assumed-github.ts";
 import { KubernetesError } from "../../kubernetes/kubernetes-error.ts";
+import { SecretMissingError } from "../../secrets/secret-missing-error.ts";
 import type { ShownRequest } from "../assumed-io.ts";
 import type { Connections } from "../connections.ts";
 import { destinationIo } from "../destination-io.ts";
@@ -77,10 +78,11 @@ export async function sendTrial(
   return { requests, outcome: unread ?? outcome, silence: isSilent ? `${io.host.title} is already up to date` : "" };
 }
 
-/** `run` would wait for its cluster. A person needs to hear which Secret is meant, and how to go on. */
+/** `run` would wait and read the Secret again. `send` does not, so it names the Secret and the remedy. */
 function unreadSecret({ namespace, name }: SecretReference, error: unknown): Outcome | undefined {
+  if (error instanceof SecretMissingError)
+    return { kind: "park", code: "SecretMissing", reason: `Secret ${namespace}/${name} ${error.finding.text}.` };
   if (!(error instanceof KubernetesError) || error.reason === "Aborted") return undefined;
-
   const reason = `Secret ${namespace}/${name} could not be read: ${whyUnread(error)} "signalman render" needs no Secret.`;
   return { kind: "park", code: "SecretMissing", reason };
 }
