@@ -56,6 +56,15 @@ describe("explain", () => {
     expect(stdout).toMatch(/^gitrepos\/shop /);
   });
 
+  test("a bare name is found outside the context's empty namespace, unless -n is given or the name is ambiguous", async () => {
+    const stage = addUsualFleet(await start("signalman.dev"));
+    const explained = (...args: string[]) => runCommand(explain, args, "", { KUBECONFIG: stage.kubeconfig });
+    expect((await explained("shop")).stdout).toMatch(/^fleet-default\/shop /);
+    expect((await explained("shop", "-n", "default")).stderr).toContain("there is no GitRepo default/shop");
+    stage.gitRepo("team-b/shop", "https://github.com/acme/shop");
+    expect((await explained("shop")).stderr).toContain("there is no GitRepo ");
+  });
+
   test("two namespaces are refused", async () => {
     const { exitCode, stderr } = await runCommand(explain, ["fleet-default/shop", "-n", "team-a"]);
     expect([exitCode, stderr]).toEqual([

@@ -1,5 +1,6 @@
 import { oneLine } from "../core/text/one-line.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";
+import { hasStatus } from "../kubernetes/kubernetes-error.ts";
 import type { Settings } from "../settings/settings.ts";
 import { clusterProblem } from "./cluster-problem.ts";
 
@@ -9,6 +10,12 @@ export function shownNamespace(
   client: Pick<KubernetesClient, "namespace">,
 ): string {
   return allNamespaces ? "" : given || client.namespace || "default";
+}
+
+/** For `catch`, where a reader may have access to one namespace only. */
+export function nullIfForbidden(error: unknown): null {
+  if (hasStatus(error, 403)) return null;
+  throw error;
 }
 
 /** What to say if `namespace` has no history; "" stands for all namespaces. */

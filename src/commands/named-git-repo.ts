@@ -1,6 +1,9 @@
+import { objectNameOf, sourceKindOf } from "../core/fleet/helm-op.ts";
+import { listEach } from "../kubernetes/list-each.ts";
+import { resources } from "../kubernetes/resources.ts";
 import type { Settings } from "../settings/settings.ts";
-import type { Connections } from "./connections.ts";
-import { shownNamespace } from "./history-scope.ts";
+import type { Call } from "./command.ts";
+import { nullIfForbidden, shownNamespace } from "./history-scope.ts";
 import type { GitRepoName } from "./missing-git-repo-error.ts";
 
 /** The error if the name and `-n` give two namespaces; otherwise "". */
@@ -9,10 +12,22 @@ export function namespaceConflict({ namespace, name }: GitRepoName, { shownNames
   return isConflict ? `${namespace}/${name} is not in the namespace ${given}. Leave out -n.` : "";
 }
 
-/** Gives a name without a namespace that of `-n`, or else that of the context, as kubectl does. */
-export async function inItsNamespace(
-  named: GitRepoName,
-  { settings, connections }: { readonly settings: Settings; readonly connections: Connections },
-): Promise<GitRepoName> {
-  return named.namespace === "" ? { ...named, namespace: shownNamespace(settings, await connections.kubernetes()) } : named;
+/**
+ * Gives a name without a namespace that of `-n`, or else that of the context, as kubectl does. If the context's namespace has no
+ * GitRepos, and only one other has this name, that one is meant.
+ */
+export async function inItsNamespace(named: GitRepoName, { settings, connections, signal }: Call): Promise<GitRepoName> {
+  if (named.namespace !== "") return named;
+  const client = await connections.kubernetes();
+  const namespace = shownNamespace(settings, client);
+  if (settings.shownNamespace !== "") return { ...named, namespace };
+  const all: GitRepoName[] = [];
+  const resource = sourceKindOf(named.name) === "HelmOp" ? resources.helmOps : resources.gitRepos;
+  await listEach(client, { resource, onItem: (it) => all.push((it as { metadata: GitRepoName }).metadata) }, signal).catch(
+    nullIfForbidden,
+  );
+  const [only, another] = all.some((it) => it.namespace === namespace)
+    ? []
+    : all.filter((it) => it.name === objectNameOf(named.name));
+  return { ...named, namespace: only !== undefined && another === undefined ? only.namespace : namespace };
 }

@@ -8,6 +8,7 @@ import {
   samplePullRequest,
 } from "../../test/support/samples/rollout-history.ts";
 import { stagedHistories, stagedNowMs } from "../../test/support/samples/staged-histories.ts";
+import { history } from "./history.ts";
 import { status } from "./status.ts";
 
 const ofTeam = sampleHistory({
@@ -131,6 +132,20 @@ test("without -n, the table names the namespaces, and a reader who may not list 
   api.faults.add({ fault, when: (it) => !it.path.includes("/namespaces/") });
   expect(await shown(status, "--context", "team")).toMatch(/^APP .*\nblog .*$/);
   expect(await shown(status, "-A")).toMatch(/name one with -n.*\nexit 1$/);
+});
+
+test("history finds the fleet if the namespace of the context has none, unless -n names it", async () => {
+  const { shown, api } = await historyTerminal(stagedHistories);
+  expect(await shown(history, "shop", "--context", "team")).toBe(await shown(history, "shop"));
+  expect(await shown(history, "-n", "team-a")).toContain("the namespace team-a has no history");
+  const fault = { kind: "status", code: 403, reason: "Forbidden", message: "forbidden" } as const;
+  api.faults.add({ fault, when: (it) => !it.path.includes("/namespaces/") });
+  expect(await shown(history, "--context", "team")).toContain("the namespace team-a has no history");
+});
+
+test("history stays in the namespace of the context if that has one", async () => {
+  const { shown } = await historyTerminal(everything);
+  expect(await shown(history, "--context", "team")).toBe(await shown(history, "-n", "team-a"));
 });
 
 describe("where a change is", () => {

@@ -32,6 +32,7 @@ export function withBundles({ all, named }: Pick<Found, "all" | "named">): Liste
 /** The columns that tell these histories apart. */
 export function placeCellsAmong({ histories, appOf }: Listed, view: View): (history: RolloutHistory) => Row["cells"] {
   const hasSeveral = new Set(histories.map(gitRepoOf)).size > 1;
+  const showsNamespaces = view.showsNamespaces || new Set(histories.map((it) => it.namespace)).size > 1;
   // One GitRepo can have a folder for each stage of an app.
   const places = Map.groupBy(
     histories.flatMap((it) => [it, ...bundlesIn(it)]),
@@ -39,7 +40,7 @@ export function placeCellsAmong({ histories, appOf }: Listed, view: View): (hist
   );
   const alike = new Set([...places.values()].filter((it) => it.length > 1).flat());
   return (it) => ({
-    NAMESPACE: view.showsNamespaces ? it.namespace : "",
+    NAMESPACE: showsNamespaces ? it.namespace : "",
     APP: alike.has(it) ? (it.bundle?.shortName ?? "") : appOf(it),
     GITREPO: hasSeveral ? it.gitRepo : "",
     STAGE: it.target,

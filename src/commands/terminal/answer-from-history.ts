@@ -9,11 +9,10 @@ import { type Present, nothingPresent } from "../../core/history/questions/prese
 import { withSettling } from "../../core/history/questions/settling.ts";
 import type { RolloutHistory } from "../../core/history/rollout-history.ts";
 import { nearest } from "../../core/text/suggest.ts";
-import { KubernetesError } from "../../kubernetes/kubernetes-error.ts";
 import { listCheckins, listFleetCounts } from "../../kubernetes/read-present.ts";
 import type { SettingProblem } from "../../settings/setting-problem.ts";
 import type { Settings } from "../../settings/settings.ts";
-import { historyProblem, noHistory, shownNamespace } from "../history-scope.ts";
+import { historyProblem, noHistory, nullIfForbidden, shownNamespace } from "../history-scope.ts";
 import { type SilentWriter, silentAmong, writersOf } from "../history-writers.ts";
 import { type Call, command } from "../command.ts";
 import type { Command } from "../invocation.ts";
@@ -55,14 +54,12 @@ async function ask(subcommand: "status" | "history", call: Call, question: Quest
       connections.kubernetes(),
       import("../../kubernetes/rollout-histories.ts"),
     ]);
-    const triesAll = triesAllNamespaces(subcommand, asked, settings);
-    if (!triesAll) namespace ||= shownNamespace(settings, client);
+    const list = (it: string) => listRolloutHistories(client, { namespace: it }, signal);
     const mayBeCluster = subcommand === "status" && settings.askedPullRequest === null && settings.askedCommit === null;
-    const all = await listRolloutHistories(client, { namespace }, signal).catch((error: unknown) => {
-      if (!triesAll || !(error instanceof KubernetesError) || error.status !== 403) throw error;
-      namespace = shownNamespace(settings, client);
-      return listRolloutHistories(client, { namespace }, signal);
-    });
+    namespace ||= shownNamespace(settings, client);
+    const listed = await listInScope(list, { subcommand, namespace, isGiven: asked.namespace + settings.shownNamespace !== "" });
+    const { all } = listed;
+    namespace = listed.namespace;
     const [counts, checkins, writers] = await Promise.all([
       subcommand === "status" ? listFleetCounts(client, namespace, signal) : nothingPresent.counts,
       subcommand === "status" ? listCheckins(client, namespace, signal) : new Map<string, number>(),
@@ -86,9 +83,15 @@ async function ask(subcommand: "status" | "history", call: Call, question: Quest
   }
 }
 
-/** If no namespace is given, `status` shows all. A reader who may not list them all gets that of the context. */
-function triesAllNamespaces(subcommand: string, { namespace }: GitRepoName, settings: Settings): boolean {
-  return subcommand === "status" && namespace === "" && settings.shownNamespace === "" && !settings.allNamespaces;
+/** If no namespace is given, `status` shows all, and so does `history` if that of the context has none. Both need the permission. */
+async function listInScope(
+  list: (namespace: string) => Promise<readonly RolloutHistory[]>,
+  { subcommand, namespace, isGiven }: { subcommand: string; namespace: string; isGiven: boolean },
+) {
+  if (isGiven || namespace === "") return { namespace, all: await list(namespace) };
+  const own = subcommand === "history" ? await list(namespace) : null;
+  const ofCluster = own === null || own.length === 0 ? await list("").catch(nullIfForbidden) : null;
+  return ofCluster === null ? { namespace, all: own ?? (await list(namespace)) } : { namespace: "", all: ofCluster };
 }
 
 function silentLine(writer: SilentWriter, view: View): string {
