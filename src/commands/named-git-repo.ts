@@ -23,11 +23,9 @@ export async function inItsNamespace(named: GitRepoName, { settings, connections
   if (settings.shownNamespace !== "") return { ...named, namespace };
   const all: GitRepoName[] = [];
   const resource = sourceKindOf(named.name) === "HelmOp" ? resources.helmOps : resources.gitRepos;
-  await listEach(client, { resource, onItem: (it) => all.push((it as { metadata: GitRepoName }).metadata) }, signal).catch(
-    nullIfForbidden,
-  );
-  const [only, another] = all.some((it) => it.namespace === namespace)
-    ? []
-    : all.filter((it) => it.name === objectNameOf(named.name));
-  return { ...named, namespace: only !== undefined && another === undefined ? only.namespace : namespace };
+  const onItem = (it: unknown) => all.push((it as { metadata: GitRepoName }).metadata);
+  await listEach(client, { resource, onItem }, signal).catch(nullIfForbidden);
+  const [only, another] = all.filter((it) => it.name === objectNameOf(named.name));
+  const isElsewhere = only !== undefined && another === undefined && all.every((it) => it.namespace !== namespace);
+  return { ...named, namespace: isElsewhere ? only.namespace : namespace };
 }

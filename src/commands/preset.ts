@@ -4,10 +4,7 @@ import { apiVersion } from "../core/notification/schema/schema.ts";
 import { command } from "./command.ts";
 import { describeUnknownName, formatList } from "../settings/named-list.ts";
 
-/**
- * `preset [NAME]`: prints a preset as a Notification with all its fields, or lists the presets.
- * Exit codes: 0 success; 2 wrong usage.
- */
+/** `preset [NAME]`: prints a preset as a Notification with all its fields, or lists the presets. */
 export const preset = command("preset", async ({ operands: [asked, ...others], stdout, misuse }) => {
   if (others.length > 0) return misuse("name only one preset.");
   const name = presetNames.find((it) => it === asked?.toLowerCase());

@@ -5,10 +5,7 @@ import { describeUnknownName, formatList } from "../settings/named-list.ts";
 
 const folder = new URL("../../docs/recipes/", import.meta.url);
 
-/**
- * `recipe [NAME]`: prints a file of docs/recipes unchanged, or lists the recipes.
- * Exit codes: 0 success; 2 wrong usage.
- */
+/** `recipe [NAME]`: prints a file of docs/recipes unchanged, or lists the recipes. */
 export const recipe = command("recipe", async ({ operands: [asked, ...others], stdout, misuse }) => {
   if (others.length > 0) return misuse("name only one recipe.");
   const recipes = await readIndex();
