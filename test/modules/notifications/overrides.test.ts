@@ -1,6 +1,8 @@
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { gunzipSync } from "node:zlib";
+import { afterAll, describe, expect, test } from "vitest";
 import { check } from "../../../src/commands/check.ts";
 import { render } from "../../../src/commands/render.ts";
 import { replay } from "../../../src/commands/replay.ts";
@@ -21,6 +23,16 @@ function requestsIn(stdout: string): readonly string[] {
   });
 }
 
+const folder = mkdtempSync(join(tmpdir(), "signalman-overrides-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+/** A recording that lasts an hour, in which all three agents stop checking in. */
+const withSilentAgents = join(folder, "silent.jsonl");
+const recorded = gunzipSync(readFileSync("test/recordings/0.16.1-13-agent-offline.jsonl.gz")).toString("utf8");
+writeFileSync(
+  withSilentAgents,
+  `${recorded}\n${JSON.stringify({ ms: 3_600_000, type: "ADDED", object: { kind: "ConfigMap" } })}`,
+);
+
 describe.each([
   ["the default's name", String],
   ["its own name", renamed],
@@ -33,11 +45,7 @@ describe.each([
     ["with another URL", typed("override-of-url"), ["GitRepoReady /s13"]],
     ["if its GitRepo is absent", typed("override-of-url").replace("[s13]", "[other]"), ["GitRepoReady /all with token"]],
   ])("%s", async (_title, text, ofGitRepo) => {
-    const { stdout } = await runCommand(
-      replay,
-      ["test/recordings/0.16.1-13-agent-offline.jsonl.gz", "--notification", "-"],
-      named(text),
-    );
+    const { stdout } = await runCommand(replay, [withSilentAgents, "--notification", "-"], named(text));
     expect(requestsIn(stdout)).toEqual([...ofGitRepo, ...Array<string>(3).fill("ClusterOffline /all with token")]);
   });
 });
