@@ -6,9 +6,11 @@ type: application
 version: 0.5.0
 appVersion: 0.5.0
 kubeVersion: ">= 1.30.0-0"
+# `npm run generate` writes the icon and the annotations for Artifact Hub.
+icon: data:image/svg+xml;base64,PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCAzMiAzMiI+PHJlY3Qgd2lkdGg9IjMyIiBoZWlnaHQ9IjMyIiByeD0iOCIgZmlsbD0iIzFkNWY1OCIvPjxwYXRoIGQ9Ik05IDI3VjZoMnYyMXoiIGZpbGw9IiNmZmYiLz48cGF0aCBkPSJNMTEgN2wxMyA0LjVMMTEgMTZ6IiBmaWxsPSIjZmZjMjQ3Ii8+PC9zdmc+
 keywords: [fleet, rancher, gitops, github, notifications]
-# These are for Rancher's catalog. Its form is questions.yaml.
 annotations:
+  # These are for Rancher's catalog. Its form is questions.yaml.
   catalog.cattle.io/display-name: Signalman
   catalog.cattle.io/namespace: signalman
   catalog.cattle.io/release-name: signalman
@@ -16,3 +18,26 @@ annotations:
   catalog.cattle.io/scope: management
   catalog.cattle.io/kube-version: ">= 1.30.0-0"
   catalog.cattle.io/os: linux
+  artifacthub.io/category: integration-delivery
+  artifacthub.io/license: Apache-2.0
+  artifacthub.io/crds: |
+    - kind: Notification
+      version: v1alpha1
+      name: notifications.signalman.dev
+      displayName: Notification
+      description: Defines which events of the GitRepos in its namespace are sent to which destinations.
+    - kind: ClusterNotification
+      version: v1alpha1
+      name: clusternotifications.signalman.dev
+      displayName: ClusterNotification
+      description: Defines which GitRepo events are sent to which destinations, for all namespaces. A Notification overrides it for the GitRepos that it selects, if it has the same name or names it in spec.overrides.
+    - kind: Delivery
+      version: v1alpha1
+      name: deliveries.signalman.dev
+      displayName: Delivery
+      description: The stored state of one destination's streams. Signalman stores state nowhere else. Only Signalman writes it.
+    - kind: RolloutHistory
+      version: v1alpha1
+      name: rollouthistories.signalman.dev
+      displayName: RolloutHistory
+      description: What one GitRepo runs on one target, and its last rollouts. Only Signalman writes it.

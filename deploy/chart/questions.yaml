@@ -1,18 +1,20 @@
-# The form that Rancher shows for this chart. It takes its defaults from values.yaml.
+# The form that Rancher shows for this chart. A question without a default takes it from values.yaml.
 questions:
   - variable: recommended
     group: Install
     label: Write commit statuses and pull-request comments, with the recommended settings
-    description: Choose byApp, which gives a commit the outcome of the apps that it changed. With true it gets that of the whole GitRepo. Both keep a history of what runs where. Notifications can then use only Secrets with the label signalman.dev/secret=true.
+    description: byAppIfNew gives a new install the recommended settings (byApp), and leaves an existing install as it is. With byApp a commit gets the outcome of the apps that it changed, with true that of the whole GitRepo. Notifications can then use only Secrets with the label signalman.dev/secret=true.
     type: enum
-    options: [byApp, "true", "false"]
+    options: [byAppIfNew, byApp, "true", "false"]
+    # Rancher applies this only to a value that is not set, so values.yaml must not set it.
+    default: byAppIfNew
   - variable: image.repository
     group: Install
     label: Image repository
-    description: Where you pushed the image, such as registry.example.com/signalman.
+    description: A released chart names its own image. For an image that you built, write where you pushed it, such as registry.example.com/signalman.
     type: string
     required: true
-  - variable: image.pullSecrets
+  - variable: imagePullSecrets
     group: Install
     label: Pull Secrets
     type: array[string]

@@ -1,3 +1,4 @@
+import { chartFiles } from "./chart-files.ts";
 import { customResourceDefinition } from "./custom-resource-definition.ts";
 import { dashboard } from "./dashboard.ts";
 import { withLinkedEvents } from "./event-list.ts";
@@ -14,6 +15,7 @@ export function generatedFiles(): ReadonlyMap<string, string> {
   );
   return new Map([
     ...definitions,
+    ...chartFiles(),
     ["deploy/chart/files/dashboard.json", dashboard()],
     ["docs/reference/events.md", `${withLinkedEvents(eventReference())}\n`],
     ["docs/reference/notification.md", withLinkedEvents(notificationReference())],

@@ -6,8 +6,10 @@ Checks that values.schema.json cannot express, such as values that contradict ea
 {{- $url := urlParse $values.publicUrl -}}
 {{- $other := include "signalman.otherHost" . | fromJson -}}
 {{- include "signalman.checkImage" . -}}
+{{- include "signalman.checkUnsupported" . -}}
+{{- include "signalman.checkPods" . -}}
 {{- if and ($values.gitea).apiUrl ($values.gitlab).apiUrl -}}
-  {{- fail "gitea.apiUrl and gitlab.apiUrl are both set. Keep one, and write a Notification for the other host (docs/guide/other-hosts.md)." -}}
+  {{- fail "gitea.apiUrl and gitlab.apiUrl are both set. Keep one, and write a Notification for the other host." -}}
 {{- end -}}
 {{- if $values.publicUrl -}}
   {{- if $other -}}
@@ -25,10 +27,16 @@ Checks that values.schema.json cannot express, such as values that contradict ea
 {{- if and (has "*" $values.secrets.namespaces) (gt (len $values.secrets.namespaces) 1) -}}
   {{- fail "secrets.namespaces has \"*\" together with other names. Write \"*\" alone for all namespaces, or list only names." -}}
 {{- end -}}
+{{- /* An install that had byApp or true has no marker, and would silently get the right to read every Secret. */ -}}
+{{- if and (eq (toString .Values.recommended) "byAppIfNew") (not $values.recommended) (eq (toString .Values.secrets.requireLabel) "auto") -}}
+  {{- if contains `"--require-secret-label"` (lookup "apps/v1" "Deployment" .Release.Namespace "signalman" | dig "spec" dict | toJson) -}}
+    {{- fail "recommended is byAppIfNew, which means false for this existing install, but it uses only labelled Secrets now. Set recommended to the value that it had, such as byApp." -}}
+  {{- end -}}
+{{- end -}}
 {{- /* A Fleet without Rancher may lack fleet-default. */ -}}
 {{- if and $values.recommended (has "fleet-default" $values.secrets.namespaces) (include "signalman.seesCluster" .) -}}
   {{- if not (lookup "v1" "Namespace" "" "fleet-default") -}}
-    {{- fail "recommended lets Signalman read Secrets in fleet-default, but this cluster has no such namespace. Name the namespaces of your GitRepos, such as: --set 'secrets.namespaces={fleet-local}'" -}}
+    {{- fail (printf "recommended lets Signalman read Secrets in fleet-default, but this cluster has no such namespace. Name the namespaces of your GitRepos, such as: --set '%ssecrets.namespaces={fleet-local}'" (include "signalman.valuePrefix" .)) -}}
   {{- end -}}
 {{- end -}}
 {{- with $values.workloads -}}
@@ -43,10 +51,13 @@ Checks that values.schema.json cannot express, such as values that contradict ea
 {{- if and (($values.appAlerts).trial).enabled (not $values.appAlerts.enabled) -}}
   {{- fail "appAlerts.trial.enabled is set, but there are no alerts of apps to try. Set appAlerts.enabled=true." -}}
 {{- end -}}
-{{- range list "PORT" "OPS_PORT" "HOST" "POD_UID" "SIGNALMAN_NAMESPACE" "SIGNALMAN_SHARD_ID" -}}
-  {{- if hasKey $values.env . -}}
-    {{- fail (printf "env.%s cannot be changed: the chart manages this variable. Remove it (to configure shards, use the value shards)." .) -}}
+{{- if and (eq (toString ($values.crds).install) "false") (include "signalman.seesCluster" .) -}}
+  {{- if not (.Capabilities.APIVersions.Has "signalman.dev/v1alpha1/Delivery") -}}
+    {{- fail "crds.install is false, but this cluster does not have Signalman's CRDs. Apply them first, or set crds.install=true." -}}
   {{- end -}}
+{{- end -}}
+{{- if eq (toString $values.enabled) "false" -}}
+  {{- fail (printf "enabled is false, but only a parent chart can leave Signalman out. Add `condition: %senabled` to its dependency, or remove the value." (include "signalman.valuePrefix" . | default "signalman.")) -}}
 {{- end -}}
 {{- if and $values.clusterNotification.enabled (not (include "signalman.hasGitHost" .)) -}}
   {{- range $values.clusterNotification.spec.destinations -}}
@@ -62,7 +73,10 @@ Checks that values.schema.json cannot express, such as values that contradict ea
 {{- $image := .Values.image -}}
 {{- $suffix := regexFind "[:@][^/]*$" $image.repository -}}
 {{- $remedy := printf "Set image.repository=%s and image.tag" (trimSuffix $suffix $image.repository | include "signalman.word") -}}
-{{- if and $suffix (not (regexMatch `^[\w.:/@\[\]-]+$` $image.repository)) -}}
+{{- $pinned := regexFind "@.*" (print $image.repository ":" $image.tag) | trimPrefix "@" -}}
+{{- if and $image.digest $pinned (or $suffix (ne $pinned $image.digest)) -}}
+  {{- fail "image.digest is set, but image.tag or image.repository has a digest too. Keep the digest only in image.digest." -}}
+{{- else if and $suffix (not (regexMatch `^[\w.:/@\[\]-]+$` $image.repository)) -}}
   {{- fail (printf "image.repository is %s, which is not the name of an image. Write one such as registry.example.com/signalman." (include "signalman.word" $image.repository)) -}}
 {{- else if regexMatch "@sha[0-9]+$" $suffix -}}
   {{- /* The repository `name@sha256` and a hash as the tag make a valid image. */ -}}
@@ -73,5 +87,57 @@ Checks that values.schema.json cannot express, such as values that contradict ea
   {{- $tag := regexFind "^:[^@]*" $suffix | trimPrefix ":" | default .Chart.AppVersion -}}
   {{- $digest := regexFind "@.*" $suffix -}}
   {{- fail (printf "image.repository is %s, but it must have no tag or digest. %s=%q." $image.repository $remedy (print $tag $digest)) -}}
+{{- end -}}
+{{- end }}
+
+{{/* Rejects the values of other charts that files/other-values.yaml lists, unless they ask for what this chart does anyway. */}}
+{{- define "signalman.checkUnsupported" -}}
+{{- range $path, $entry := (.Files.Get "files/other-values.yaml" | fromYaml).unsupported -}}
+  {{- $value := $.Values -}}
+  {{- range splitList "." $path }}{{ $value = index ($value | default dict) . }}{{ end -}}
+  {{- /* A group that is turned off may have any other fields. */ -}}
+  {{- if and (kindIs "map" $value) (hasKey $value "enabled") }}{{ $value = $value.enabled }}{{ end -}}
+  {{- if not (has (toJson $value) (list "null" `""` "{}" "[]" (toJson $entry.accepts))) -}}
+    {{- fail (printf "%s is not supported. %s" $path $entry.remedy) -}}
+  {{- end -}}
+{{- end -}}
+{{- end }}
+
+{{/* Rejects what would collide with the chart's own labels, variables, volumes and limits. */}}
+{{- define "signalman.checkPods" -}}
+{{- range $value := list "commonLabels" "podLabels" -}}
+  {{- range $label, $_ := pick (get $.Values $value | default dict) "app.kubernetes.io/name" "signalman.dev/shard" "pod-template-hash" -}}
+    {{- fail (printf "%s has the label %s, which selects Signalman's Pods and cannot be changed. Remove it, or use another label." $value $label) -}}
+  {{- end -}}
+{{- end -}}
+{{- $places := dict -}}
+{{- range $name, $_ := .Values.env }}{{ $_ := set $places $name (print "env." $name) }}{{ end -}}
+{{- range $index, $entry := .Values.extraEnv -}}
+  {{- $place := printf "extraEnv[%d] (%s)" $index (include "signalman.word" .name) -}}
+  {{- with get $places .name }}{{ fail (printf "%s and %s set the same variable. Keep one." . $place) }}{{ end -}}
+  {{- if and .value .valueFrom }}{{ fail (printf "%s has both value and valueFrom. Keep one." $place) }}{{ end -}}
+  {{- $_ := set $places .name $place -}}
+{{- end -}}
+{{- range pick $places "PORT" "OPS_PORT" "HOST" "POD_UID" "SIGNALMAN_NAMESPACE" "SIGNALMAN_SHARD_ID" -}}
+  {{- fail (printf "%s cannot be changed: the chart manages this variable. Remove it (to configure shards, use the value shards)." .) -}}
+{{- end -}}
+{{- $volumes := list -}}
+{{- range $index, $volume := .Values.extraVolumes -}}
+  {{- if has .name (concat $volumes (list "github" "workloads" "authorities")) -}}
+    {{- fail (printf "extraVolumes[%d] has the name %s, which another volume has. Rename it: the chart uses github, workloads and authorities." $index (include "signalman.word" .name)) -}}
+  {{- end -}}
+  {{- $volumes = append $volumes .name -}}
+{{- end -}}
+{{- range $index, $mount := .Values.extraVolumeMounts -}}
+  {{- if not (has .name $volumes) -}}
+    {{- fail (printf "extraVolumeMounts[%d] names the volume %s, which is not in extraVolumes. Add it there." $index (include "signalman.word" .name)) -}}
+  {{- end -}}
+{{- end -}}
+{{- if and .Values.topologySpreadConstraints (eq (toString .Values.spreadOverNodes) "DoNotSchedule") -}}
+  {{- fail "spreadOverNodes is DoNotSchedule, but topologySpreadConstraints replaces it. Remove spreadOverNodes, and add a constraint for kubernetes.io/hostname." -}}
+{{- end -}}
+{{- $budget := include "signalman.withoutNulls" .Values.podDisruptionBudget | fromJson -}}
+{{- if and (hasKey $budget "minAvailable") (hasKey $budget "maxUnavailable") -}}
+  {{- fail "podDisruptionBudget.minAvailable and podDisruptionBudget.maxUnavailable are both set. Keep one." -}}
 {{- end -}}
 {{- end }}

@@ -3,28 +3,27 @@
 {{- $hasGitHub := include "signalman.hasGitHub" .root -}}
 {{- $values := .root.Values -}}
 {{- $workloadsSecret := or ($values.workloads).rancherTokenSecretName ($values.workloads).kubeconfigSecretName -}}
+{{- $pod := dict "root" .root "selector" (include "signalman.selector" .shard) -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: signalman{{ with .shard }}-shard-{{ . }}{{ end }}
   namespace: {{ .root.Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" .root | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .root) | nindent 2 }}
 spec:
   # The replica that holds the Lease is active. The others are hot standbys.
-  replicas: {{ $values.replicas }}
+  replicas: {{ (include "signalman.aliased" .root | fromJson).replicaCount }}
   selector:
     matchLabels:
       {{- include "signalman.selector" .shard | nindent 6 }}
   template:
     metadata:
-      labels:
-        {{- include "signalman.selector" .shard | nindent 8 }}
+      {{- include "signalman.podMetadata" $pod | nindent 6 }}
     spec:
       serviceAccountName: signalman
       # SIGTERM: work in flight is finished or abandoned within 10 s, then the cursors are written and the Lease released.
       terminationGracePeriodSeconds: 30
-      {{- with $values.spreadOverNodes }}
+      {{- with and (not $values.topologySpreadConstraints) $values.spreadOverNodes }}
       # Replicas are spread so that one failed node does not stop them all.
       topologySpreadConstraints:
         - maxSkew: 1
@@ -35,7 +34,7 @@ spec:
               {{- include "signalman.selector" $.shard | nindent 14 }}
           matchLabelKeys: [pod-template-hash]
       {{- end }}
-      {{- include "signalman.podSettings" .root | nindent 6 }}
+      {{- include "signalman.podSettings" $pod | nindent 6 }}
       containers:
         - name: signalman
           image: {{ include "signalman.image" .root | quote }}
@@ -71,6 +70,9 @@ spec:
             {{- range $name, $value := include "signalman.variables" . | fromJson }}
             - name: {{ $name }}
               value: {{ $value | quote }}
+            {{- end }}
+            {{- with include "signalman.extraEnv" .root | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
             {{- end }}
           {{- if $hasGitHub }}
           envFrom:
@@ -108,8 +110,8 @@ spec:
             timeoutSeconds: 5
           resources:
             {{- toYaml $values.resources | nindent 12 }}
-          {{- include "signalman.containerSecurity" . | nindent 10 }}
-          {{- if or $hasGitHub $workloadsSecret $values.certificateAuthorities.configMapName }}
+          {{- include "signalman.containerSecurity" .root | nindent 10 }}
+          {{- if or $hasGitHub $workloadsSecret $values.certificateAuthorities.configMapName $values.extraVolumeMounts }}
           volumeMounts:
             {{- if $hasGitHub }}
             # If this Secret changes, `run` exits and is restarted, because a container gets its variables only at startup.
@@ -127,8 +129,11 @@ spec:
               mountPath: /etc/signalman/authorities
               readOnly: true
             {{- end }}
+            {{- with $values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
           {{- end }}
-      {{- if or $hasGitHub $workloadsSecret $values.certificateAuthorities.configMapName }}
+      {{- if or $hasGitHub $workloadsSecret $values.certificateAuthorities.configMapName $values.extraVolumes }}
       volumes:
         {{- if $hasGitHub }}
         - name: github
@@ -147,6 +152,9 @@ spec:
         - name: authorities
           configMap:
             name: {{ $values.certificateAuthorities.configMapName }}
+        {{- end }}
+        {{- with $values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
         {{- end }}
       {{- end }}
 {{- end }}

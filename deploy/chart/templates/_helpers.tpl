@@ -1,8 +1,3 @@
-{{/* The labels of every object. */}}
-{{- define "signalman.labels" -}}
-app.kubernetes.io/name: signalman
-{{- end }}
-
 {{/* The Pods of one Deployment: "" means no shard. A Deployment's selector is immutable. */}}
 {{- define "signalman.selector" -}}
 {{- if . -}}
@@ -22,9 +17,25 @@ matchExpressions:
 {{/* The image. As in Docker, the first part of its name is a registry if it has a dot or a port, or is localhost. */}}
 {{- define "signalman.image" -}}
 {{- if not (regexMatch "^([^/]*[.:][^/]*|localhost)/" .Values.image.repository) -}}
-{{- with ((.Values.global).cattle).systemDefaultRegistry | default .Values.image.registry }}{{ trimSuffix "/" . }}/{{ end -}}
+{{- with or ((.Values.global).cattle).systemDefaultRegistry (.Values.global).imageRegistry .Values.image.registry -}}
+{{ toString . | trimSuffix "/" }}/
 {{- end -}}
-{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+{{- end -}}
+{{- $tag := .Values.image.tag | default .Chart.AppVersion -}}
+{{- with .Values.image.digest }}{{ $tag = print (regexReplaceAll "@.*" $tag "") "@" . }}{{ end -}}
+{{ .Values.image.repository }}:{{ $tag }}
+{{- end }}
+
+{{/* What comes before the name of a value in `--set`: nothing, or in a subchart its name or alias and a dot. */}}
+{{- define "signalman.valuePrefix" -}}
+{{- /* The path is parent/charts/ALIAS/templates, with one more charts/ALIAS for each level. */ -}}
+{{- range splitList "/" .Template.BasePath | rest | initial | chunk 2 }}{{ last . }}.{{ end -}}
+{{- end }}
+
+{{/* The flags of an upgrade that changes one value. The argument is a list: the root, and NAME=VALUE. */}}
+{{- define "signalman.upgradeFlags" -}}
+{{- $assignment := print (include "signalman.valuePrefix" (first .)) (last .) -}}
+{{- include "signalman.command" (list (list "--reset-then-reuse-values") (list "--set" $assignment)) -}}
 {{- end }}
 
 {{/* The values of the host that stands in place of GitHub, with its `name`, as JSON. Empty if there is none. */}}
@@ -60,7 +71,7 @@ matchExpressions:
 {{- end -}}
 {{- end }}
 
-{{/* Variables of `run`, by name. */}}
+{{/* The variables of `run` that extraEnv does not replace, by name, as JSON. */}}
 {{- define "signalman.variables" -}}
 {{- $values := .root.Values -}}
 {{- $variables := dict "PORT" "3000" "OPS_PORT" "9090" "LOG_LEVEL" $values.logLevel -}}
@@ -79,5 +90,6 @@ matchExpressions:
 {{- if $values.certificateAuthorities.configMapName -}}
 {{- $_ := set $variables "NODE_EXTRA_CA_CERTS" (printf "/etc/signalman/authorities/%s" $values.certificateAuthorities.key) -}}
 {{- end -}}
+{{- range $values.extraEnv }}{{ $_ := unset $variables .name }}{{ end -}}
 {{- merge (deepCopy $values.env) $variables | toJson -}}
 {{- end }}

@@ -12,6 +12,7 @@ The Notifications and ClusterNotifications that the values ask for, by signalman
 {{- $wanted := dict -}}
 {{- if $values.clusterNotification.enabled -}}
   {{- $metadata := dict "name" $values.clusterNotification.name "annotations" (dict "helm.sh/resource-policy" "keep") -}}
+  {{- $metadata = include "signalman.withCommonMetadata" (dict "root" . "metadata" $metadata) | fromJson -}}
   {{- $spec := include "signalman.installSpec" . | fromJson -}}
   {{- $object := dict "place" "clusterNotification" "kind" "ClusterNotification" "metadata" $metadata "spec" $spec -}}
   {{- $_ := set $wanted (include "signalman.nameOf" $object) $object -}}
@@ -20,6 +21,7 @@ The Notifications and ClusterNotifications that the values ask for, by signalman
   {{- $place := printf "notifications[%d]" $index -}}
   {{- include "signalman.checkEntry" (dict "root" $ "place" $place "entry" $entry) -}}
   {{- $metadata := include "signalman.writtenMetadata" $entry.metadata | fromJson -}}
+  {{- $metadata = include "signalman.withCommonMetadata" (dict "root" $ "metadata" $metadata) | fromJson -}}
   {{- $object := dict "place" $place "kind" ($entry.kind | default "Notification") "metadata" $metadata "spec" $entry.spec -}}
   {{- $name := include "signalman.nameOf" $object -}}
   {{- with get $wanted $name -}}
@@ -107,7 +109,7 @@ creates the CRDs. So a hook then creates the object afterwards. It is marked as 
 adopts it. A rollback to the first revision needs the hook again, because that revision does not contain the object.
 */}}
 {{- define "signalman.notification" -}}
-{{- $labels := set (include "signalman.labels" .root | fromYaml) "app.kubernetes.io/managed-by" .root.Release.Service -}}
+{{- $labels := dict "app.kubernetes.io/name" "signalman" "app.kubernetes.io/managed-by" .root.Release.Service -}}
 {{- $annotations := dict -}}
 {{- if not (.root.Capabilities.APIVersions.Has (print "signalman.dev/v1alpha1/" .object.kind)) -}}
   {{- $annotations = include "signalman.owner" .root | fromJson -}}
@@ -130,10 +132,9 @@ metadata:
 apiVersion: signalman.dev/v1alpha1
 kind: {{ .object.kind }}
 metadata:
-  {{- pick .object.metadata "name" "namespace" | toYaml | nindent 2 }}
-  annotations:
-    helm.sh/hook: {{ .event }}
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded,hook-failed
+  {{- $hook := dict "helm.sh/hook" .event "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded,hook-failed" }}
+  {{- $metadata := set (pick .object.metadata "name" "namespace") "annotations" $hook }}
+  {{- include "signalman.withCommonMetadata" (dict "root" .root "metadata" $metadata) | fromJson | toYaml | nindent 2 }}
 spec:
   suspend: true
   destinations: [{ name: deleted, history: {} }]

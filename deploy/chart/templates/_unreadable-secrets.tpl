@@ -42,8 +42,7 @@
 {{- end -}}
 {{- /* One remedy has all namespaces, because each --set replaces the whole list. It comes last, because they must exist. */ -}}
 {{- if $forbidden -}}
-  {{- $flags := list (list "--reset-then-reuse-values") (list "--set" (printf "secrets.namespaces={%s}" (join "," $needed))) -}}
-  {{- $remedy := print "Upgrade with: " (include "signalman.command" $flags) -}}
+  {{- $remedy := print "Upgrade with: " (include "signalman.upgradeFlags" (list . (printf "secrets.namespaces={%s}" (join "," $needed)))) -}}
   {{- $lines = append $lines (printf "Signalman may not read %s, because secrets.namespaces is %s.\n    %s" (join " or " $forbidden) $listed $remedy) -}}
 {{- end -}}
 {{- uniq $lines | toJson -}}

@@ -3,17 +3,23 @@
 {{- $values := include "signalman.values" .root | fromJson -}}
 {{- $install := $values.clusterNotification -}}
 {{- $lines := list -}}
-{{- if eq (toString $values.replicas) "0" -}}
-  {{- $lines = append $lines "Nothing is reported, because replicas is 0. Upgrade with: --reset-then-reuse-values --set replicas=2" -}}
+{{- if eq (toString (include "signalman.aliased" .root | fromJson).replicaCount) "0" -}}
+  {{- /* The remedy changes the names that are set, because the other one would contradict them. */ -}}
+  {{- $assignments := list -}}
+  {{- range $name, $count := pick $values "replicaCount" "replicas" -}}
+    {{- if eq (toString $count) "0" }}{{ $assignments = append $assignments (print $name "=2") }}{{ end -}}
+  {{- end -}}
+  {{- $flags := include "signalman.upgradeFlags" (list .root (join (print "," (include "signalman.valuePrefix" .root)) $assignments)) -}}
+  {{- $lines = append $lines (print "Nothing is reported, because there are 0 replicas. Upgrade with: " $flags) -}}
 {{- end -}}
 {{- $isAuto := eq (toString .root.Values.clusterNotification.enabled) "auto" -}}
-{{- $enable := "--reset-then-reuse-values --set clusterNotification.enabled=true" -}}
+{{- $enable := include "signalman.upgradeFlags" (list .root "clusterNotification.enabled=true") -}}
 {{- if and $isAuto (not $install.enabled) (contains `"webhook":` (toJson $install.spec)) -}}
   {{- $lines = append $lines (print "Nothing is reported to the webhook in clusterNotification.spec, because clusterNotification is off. Upgrade with: " $enable) -}}
 {{- else if not .all -}}
-  {{- $remedy := "Add one to the value `notifications`: docs/recipes has examples." -}}
+  {{- $remedy := "Add one to the value `notifications`: `signalman recipe` lists examples." -}}
   {{- if include "signalman.hasGitHost" .root -}}
-    {{- $flags := ternary "--reset-then-reuse-values --set recommended=byApp" $enable $isAuto -}}
+    {{- $flags := ternary (include "signalman.upgradeFlags" (list .root "recommended=byApp")) $enable $isAuto -}}
     {{- $remedy = print "To get commit statuses and pull-request comments in fleet-default and fleet-local, upgrade with: " $flags -}}
   {{- end -}}
   {{- $lines = append $lines (print "There is no Notification yet, so nothing is reported. " $remedy) -}}
@@ -94,7 +100,7 @@ The history is left out, because it tells nobody.
 {{- if and $suspended (not $maySend) -}}
 Nothing is reported, because every destination is suspended. Remove `suspend: true` from {{ uniq $suspended | join " or " }}.
 {{- else if and . (not $maySend) -}}
-Nothing is reported, because no Notification has a git host or a webhook as a destination. Add one to the value `notifications`: docs/recipes has examples.
+Nothing is reported, because no Notification has a git host or a webhook as a destination. Add one to the value `notifications`: `signalman recipe` lists examples.
 {{- end -}}
 {{- end }}
 
@@ -118,7 +124,7 @@ Nothing is reported, because no Notification has a git host or a webhook as a de
 {{- end -}}
 {{- if $lost -}}
 The install writes no {{ keys $lost | sortAlpha | join " and no " }}, because your clusterNotification.spec.destinations replaces the chart's list.
-    Remove that value, and put your own destinations into the value `notifications` (docs/guide/install-in-git.md). Or add to your list:
+    Remove that value, and put your own destinations into the value `notifications` (`signalman recipe` lists examples). Or add to your list:
   {{- range $lost }}
       - {{ . }}
   {{- end -}}

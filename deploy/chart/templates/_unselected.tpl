@@ -10,7 +10,7 @@ ignores such objects without a word. Only `matchLabels` is compared, because kub
 {{- range $kind := $kinds -}}
   {{- $own := get $.Values $kind.value -}}
   {{- if and (or $own.enabled ($.Values.appAlerts).enabled) ($.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/Prometheus") -}}
-    {{- $labels := merge (include "signalman.labels" $ | fromYaml) ($own.labels | default dict) -}}
+    {{- $labels := (include "signalman.metadata" (dict "root" $ "labels" $own.labels) | fromYaml).labels -}}
     {{- $all := (lookup "monitoring.coreos.com/v1" "Prometheus" "" "").items | default list -}}
     {{- $remedies := list -}}
     {{- range $prometheus := $all -}}
@@ -18,7 +18,7 @@ ignores such objects without a word. Only `matchLabels` is compared, because kub
       {{- $isValid := true -}}
       {{- range $name, $value := dig "spec" $kind.selector "matchLabels" dict $prometheus -}}
         {{- if ne (get $labels $name) $value -}}
-          {{- $flags = append $flags (list "--set-string" (printf "%s.labels.%s=%s" $kind.value (replace "." `\.` $name) $value)) -}}
+          {{- $flags = append $flags (list "--set-string" (printf "%s%s.labels.%s=%s" (include "signalman.valuePrefix" $) $kind.value (replace "." `\.` $name) $value)) -}}
           {{- /* The API server does not validate a selector, and Helm would read text after a comma as a further value. */ -}}
           {{- $isValid = and $isValid (regexMatch `^[-./\w]+$` $name) (regexMatch `^[-.\w]*$` $value) -}}
         {{- end -}}

@@ -4,11 +4,7 @@ kind: PrometheusRule
 metadata:
   name: signalman
   namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
-    {{- with .Values.alerts.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  {{- include "signalman.metadata" (dict "root" . "labels" .Values.alerts.labels) | nindent 2 }}
 spec:
   {{- .Files.Get "files/alerts.yaml" | replace `"namespace", "signalman"` (printf `"namespace", %q` .Release.Namespace) | nindent 2 }}
 {{- end }}

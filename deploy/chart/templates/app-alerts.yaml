@@ -1,7 +1,9 @@
 {{- if (.Values.appAlerts).enabled }}
 {{- $file := .Files.Get "files/app-alerts.yaml" | fromYaml -}}
 {{- $group := first $file.groups -}}
-{{- $board := (include "signalman.variables" (dict "root" . "shard" "") | fromJson).SIGNALMAN_BOARD_URL | default "" | trimSuffix "/" -}}
+{{- $board := (include "signalman.variables" (dict "root" . "shard" "") | fromJson).SIGNALMAN_BOARD_URL -}}
+{{- range .Values.extraEnv }}{{ if eq .name "SIGNALMAN_BOARD_URL" }}{{ $board = .value }}{{ end }}{{ end -}}
+{{- $board = $board | default "" | trimSuffix "/" -}}
 {{- if $board -}}
   {{- /* Prometheus fills in the labels. The address is the one of `boardLink`, and ends the text so that no mail program adds to it. */ -}}
   {{- $query := `?app={{ $labels.gitrepo_namespace }}%2F{{ $labels.gitrepo | urlquery }}{{ with $labels.bundle }}&bundle={{ . | urlquery }}{{ end }}` -}}
@@ -22,11 +24,7 @@ kind: PrometheusRule
 metadata:
   name: signalman-apps
   namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
-    {{- with .Values.alerts.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  {{- include "signalman.metadata" (dict "root" . "labels" .Values.alerts.labels) | nindent 2 }}
 spec:
   {{- toYaml $file | nindent 2 }}
 {{- end }}

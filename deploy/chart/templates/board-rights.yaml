@@ -4,16 +4,14 @@ kind: ServiceAccount
 metadata:
   name: signalman-board
   namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" . "annotations" (.Values.serviceAccount).annotations) | nindent 2 }}
 ---
 # The board only reads, and it reads no Secret.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: signalman-board
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 rules:
   - apiGroups: [signalman.dev]
     resources: [rollouthistories]
@@ -33,8 +31,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
   name: signalman-board
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -50,8 +47,7 @@ kind: Role
 metadata:
   name: signalman-board-visitor
   namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 rules:
   - apiGroups: [""]
     resources: [services/proxy]

@@ -1,13 +1,13 @@
 {{- /* An upgrade with --reuse-values has no defaults for values that the earlier chart lacked. */ -}}
 {{- $board := .Values.board | default dict -}}
+{{- $pod := dict "root" . "selector" "app.kubernetes.io/name: signalman-board" -}}
 {{- if $board.enabled }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: signalman-board
   namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 spec:
   replicas: 1
   selector:
@@ -15,20 +15,22 @@ spec:
       app.kubernetes.io/name: signalman-board
   template:
     metadata:
-      labels:
-        app.kubernetes.io/name: signalman-board
+      {{- include "signalman.podMetadata" $pod | nindent 6 }}
     spec:
       serviceAccountName: signalman-board
-      {{- include "signalman.podSettings" . | nindent 6 }}
+      {{- include "signalman.podSettings" $pod | nindent 6 }}
       containers:
         - name: board
           image: {{ include "signalman.image" . | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args: [board, --host=0.0.0.0, --port=8080, --all-namespaces]
+          {{- $env := include "signalman.extraEnv" . | fromJsonArray }}
           {{- with .Values.env.AGENT_CHECKIN_INTERVAL }}
+          {{- $env = prepend $env (dict "name" "AGENT_CHECKIN_INTERVAL" "value" (toString .)) }}
+          {{- end }}
+          {{- with $env }}
           env:
-            - name: AGENT_CHECKIN_INTERVAL
-              value: {{ . | quote }}
+            {{- toYaml . | nindent 12 }}
           {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
           ports:
@@ -46,14 +48,21 @@ spec:
             {{- toYaml . | nindent 12 }}
           {{- end }}
           {{- include "signalman.containerSecurity" . | nindent 10 }}
+          {{- with .Values.extraVolumeMounts }}
+          volumeMounts:
+            {{- toYaml . | nindent 12 }}
+          {{- end }}
+      {{- with .Values.extraVolumes }}
+      volumes:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
 ---
 apiVersion: v1
 kind: Service
 metadata:
   name: signalman-board
   namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 spec:
   selector:
     app.kubernetes.io/name: signalman-board
@@ -68,8 +77,7 @@ kind: NetworkPolicy
 metadata:
   name: signalman-board
   namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 spec:
   podSelector:
     matchLabels:
@@ -96,8 +104,7 @@ apiVersion: ui.cattle.io/v1
 kind: NavLink
 metadata:
   name: signalman-board
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 spec:
   label: Signalman
   description: What runs where, and what happened before

@@ -4,11 +4,7 @@ kind: ConfigMap
 metadata:
   name: signalman-dashboard
   namespace: {{ .Values.dashboard.namespace | default .Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
-    {{- with .Values.dashboard.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  {{- include "signalman.metadata" (dict "root" . "labels" .Values.dashboard.labels) | nindent 2 }}
 data:
   signalman.json: |
     {{- .Files.Get "files/dashboard.json" | nindent 4 }}

@@ -1,4 +1,5 @@
-{{- if .Values.disruptionBudget.enabled }}
+{{- $budget := .Values.podDisruptionBudget | default dict }}
+{{- if get (include "signalman.aliased" . | fromJson) "podDisruptionBudget.enabled" }}
 {{- range $index, $shard := prepend .Values.shards "" }}
 {{- if $index }}
 ---
@@ -9,10 +10,10 @@ kind: PodDisruptionBudget
 metadata:
   name: signalman{{ with $shard }}-shard-{{ . }}{{ end }}
   namespace: {{ $.Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" $ | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" $) | nindent 2 }}
 spec:
-  maxUnavailable: 1
+  {{- $limit := include "signalman.withoutNulls" (pick $budget "minAvailable" "maxUnavailable") | fromJson }}
+  {{- $limit | default (dict "maxUnavailable" 1) | toYaml | nindent 2 }}
   # A Pod that is not ready does not block a drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:

@@ -4,8 +4,7 @@ kind: Role
 metadata:
   name: signalman-host-token
   namespace: {{ $.Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" $ | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" $) | nindent 2 }}
 rules:
   - apiGroups: [""]
     resources: [secrets]
@@ -17,8 +16,7 @@ kind: RoleBinding
 metadata:
   name: signalman-host-token
   namespace: {{ $.Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" $ | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" $) | nindent 2 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role

@@ -4,8 +4,7 @@ kind: NetworkPolicy
 metadata:
   name: signalman
   namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 spec:
   podSelector:
     {{- include "signalman.allPods" . | nindent 4 }}

@@ -7,7 +7,7 @@ Without a cluster there are none, because the output of `helm template` may be a
   {{- $isHook := not ($.Capabilities.APIVersions.Has (print "signalman.dev/v1alpha1/" .kind)) }}
   {{- if and $isHook (not (include "signalman.isKept" .)) (include "signalman.seesCluster" $) }}
 ---
-{{ include "signalman.deletion" (dict "object" . "event" "post-delete") }}
+{{ include "signalman.deletion" (dict "root" $ "object" . "event" "post-delete") }}
   {{- end }}
 {{- end }}
 {{- range $live := include "signalman.liveNotifications" . | fromJsonArray }}
@@ -20,11 +20,11 @@ Without a cluster there are none, because the output of `helm template` may be a
     {{- end }}
     {{- if not (or $entry (include "signalman.isKept" $live)) }}
 ---
-{{ include "signalman.deletion" (dict "object" $live "event" "post-install,post-upgrade") }}
+{{ include "signalman.deletion" (dict "root" $ "object" $live "event" "post-install,post-upgrade") }}
     {{- else if and $entry (not $isServerSide) (ne $hookSpec (toJson $entry.spec | sha256sum)) }}
       {{- /* Without server-side apply, as in Helm 3, an upgrade adopts an object and does not change it. So it is created anew. */}}
 ---
-{{ include "signalman.deletion" (dict "object" $live "event" "pre-install,pre-upgrade") }}
+{{ include "signalman.deletion" (dict "root" $ "object" $live "event" "pre-install,pre-upgrade") }}
     {{- end }}
   {{- end }}
 {{- end }}

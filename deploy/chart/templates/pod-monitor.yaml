@@ -4,11 +4,7 @@ kind: PodMonitor
 metadata:
   name: signalman
   namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
-    {{- with .Values.podMonitor.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  {{- include "signalman.metadata" (dict "root" . "labels" .Values.podMonitor.labels) | nindent 2 }}
 spec:
   selector:
     {{- include "signalman.allPods" . | nindent 4 }}

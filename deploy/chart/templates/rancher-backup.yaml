@@ -1,12 +1,21 @@
 {{- if (.Values.rancherBackup).enabled }}
 {{- $hostSecret := (include "signalman.otherHost" . | fromJson).secretName | default .Values.github.secretName }}
 {{- $workloadsSecret := or (.Values.workloads).rancherTokenSecretName (.Values.workloads).kubeconfigSecretName }}
+{{- $secrets := concat (list $hostSecret $workloadsSecret) (include "signalman.pullSecrets" . | fromJsonArray) }}
+{{- $configMaps := list .Values.certificateAuthorities.configMapName }}
+{{- range concat (.Values.extraEnv | default list) (.Values.extraVolumes | default list) }}
+  {{- $secrets = concat $secrets (list ((.valueFrom).secretKeyRef).name (.secret).secretName) }}
+  {{- $configMaps = concat $configMaps (list ((.valueFrom).configMapKeyRef).name (.configMap).name) }}
+  {{- range (.projected).sources }}
+    {{- $secrets = append $secrets (.secret).name }}
+    {{- $configMaps = append $configMaps (.configMap).name }}
+  {{- end }}
+{{- end }}
 apiVersion: resources.cattle.io/v1
 kind: ResourceSet
 metadata:
   name: signalman
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 resourceSelectors:
   - apiVersion: apiextensions.k8s.io/v1
     kinds: [customresourcedefinitions]
@@ -22,12 +31,12 @@ resourceSelectors:
   - apiVersion: v1
     kinds: [secrets]
     namespaces: [{{ .Release.Namespace | quote }}]
-    resourceNames: {{ concat (list $hostSecret $workloadsSecret) (.Values.image.pullSecrets | default list) | compact | toJson }}
-  {{- with .Values.certificateAuthorities.configMapName }}
+    resourceNames: {{ compact $secrets | uniq | toJson }}
+  {{- with compact $configMaps | uniq }}
   - apiVersion: v1
     kinds: [configmaps]
     namespaces: [{{ $.Release.Namespace | quote }}]
-    resourceNames: [{{ . | quote }}]
+    resourceNames: {{ toJson . }}
   {{- end }}
   # Rancher's own label for Secrets is not used: its restore fails on a Secret in a namespace that its backup lacks.
   - apiVersion: v1

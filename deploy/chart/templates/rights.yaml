@@ -4,16 +4,15 @@ kind: ServiceAccount
 metadata:
   name: signalman
   namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- $annotations := merge (include "signalman.formMarker" . | fromYaml) ((.Values.serviceAccount).annotations | default dict) }}
+  {{- include "signalman.metadata" (dict "root" . "annotations" $annotations) | nindent 2 }}
 ---
 # Signalman's cluster-wide permissions. Secrets have separate roles.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: signalman
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 rules:
   - apiGroups: [fleet.cattle.io]
     resources: [gitrepos, helmops, bundles, bundledeployments, clusters, clustergroups]
@@ -48,8 +47,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
   name: signalman
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -65,8 +63,7 @@ kind: Role
 metadata:
   name: signalman
   namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -77,8 +74,7 @@ kind: RoleBinding
 metadata:
   name: signalman
   namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role

@@ -4,8 +4,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: signalman-secrets
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 rules:
   - apiGroups: [""]
     resources: [secrets]
@@ -15,8 +14,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
   name: signalman-secrets
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole

@@ -6,8 +6,7 @@ kind: Role
 metadata:
   name: signalman-secrets
   namespace: {{ . }}
-  labels:
-    {{- include "signalman.labels" $ | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" $) | nindent 2 }}
 rules:
   - apiGroups: [""]
     resources: [secrets]
@@ -18,8 +17,7 @@ kind: RoleBinding
 metadata:
   name: signalman-secrets
   namespace: {{ . }}
-  labels:
-    {{- include "signalman.labels" $ | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" $) | nindent 2 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role

@@ -5,8 +5,7 @@ kind: Service
 metadata:
   name: signalman
   namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "signalman.labels" . | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 spec:
   selector:
     {{- include "signalman.selector" "" | nindent 4 }}

@@ -9,8 +9,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: signalman-{{ $role }}
-  labels:
-    {{- include "signalman.labels" $ | nindent 4 }}
+  {{- include "signalman.metadata" (dict "root" $) | nindent 2 }}
 rules:
   - apiGroups: [signalman.dev]
     resources: [notifications]

@@ -101,7 +101,7 @@ test("a value with quotes reaches the program unchanged, as one argument", async
 test("ordinary values get quotes only where a shell needs them", async () => {
   const values = { ...alerts, ...naming({ namespace: "team" }), publicUrl: "https://example.com" };
   const notes = await renderNotes(values, [prometheus({ "example.com/team": "a", release: "b" })], "ops");
-  expect(notes).toContain("bin/signalman setup --organization YOURS --public-url https://example.com --namespace ops\n");
+  expect(notes).toContain(": signalman setup --organization YOURS --public-url https://example.com --namespace ops\n");
   expect(notes).toContain("kubectl create secret generic slack --namespace team --from-literal=url=VALUE\n");
   expect(notes).toContain("kubectl label secret slack --namespace team --overwrite signalman.dev/secret=true\n");
   expect(notes).toContain("--reset-then-reuse-values --set 'secrets.namespaces={fleet-default,team}'\n");

@@ -63,6 +63,8 @@ test.each([
 
 test.each([
   { replicas: 0 },
+  { replicaCount: 0 },
+  { replicaCount: 0, replicas: 0 },
   { recommended: false },
   { clusterNotification: { enabled: false } },
   { ...onlyWebhooks(), ...install({ destinations: [hook] }) },
@@ -119,4 +121,23 @@ test.each([
   [inside("a", naming({ ...reference, namespace: "b" })), "names the Secret b/key, but may use only those in a"],
 ])("%j: %s", (entry, line) => {
   expect(notes({ notifications: [entry] })).toContain(line);
+});
+
+test("no command assumes a clone", () => {
+  const text = [{}, onlyWebhooks(), onlyWebhooks(inside("a", { destinations: [hook] }))].map((it) => notes(it)).join("");
+  for (const subcommand of ["setup", "doctor", "explain", "recipe"]) expect(text).toContain(`signalman ${subcommand}`);
+  expect(text).not.toMatch(/bin\/signalman|clone|docs\//);
+});
+
+test("a first install without `recommended` is given the value, even if it reports", () => {
+  const values = { ...onlyWebhooks(everywhere({ destinations: [hook] })), recommended: undefined };
+  const advice = "--set recommended=byApp";
+  expect(notes(values)).toContain(advice);
+  expect(notes(values, "--is-upgrade")).not.toContain(advice);
+  expect(notes({ ...values, recommended: false })).not.toContain(advice);
+});
+
+test("a GitHub token in extraEnv is not reported as missing", () => {
+  const extraEnv = [{ name: "GITHUB_TOKEN", valueFrom: { secretKeyRef: { name: "vault", key: "token" } } }];
+  expect(notes({ extraEnv })).toContain(promise);
 });

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { chartDefaults, questions, untouchedFormValues } from "./rancher-form.ts";
 import { podsOf, render } from "./render.ts";
 
 const read = (file: string): unknown => parse(readFileSync(join(import.meta.dirname, "../../../../deploy/chart", file), "utf8"));
@@ -57,10 +58,6 @@ test.each([
   expect(podsOf(objects)["volumes"]).toHaveLength(3);
 });
 
-const { questions } = read("questions.yaml") as {
-  questions: readonly { variable: string; type: string; options?: readonly string[] }[];
-};
-
 test.each(questions)("Rancher's form can show the default of $variable", ({ variable, type, options = [] }) => {
   // A list shows `auto` as no entries, but a checkbox cannot show it.
   const shown: Readonly<Record<string, unknown[]>> = {
@@ -69,7 +66,7 @@ test.each(questions)("Rancher's form can show the default of $variable", ({ vari
     enum: [...options, ...[true, false].filter((it) => options.includes(String(it)))],
     "array[string]": [expect.any(Array), "auto"],
   };
-  expect(read("values.yaml")).toHaveProperty(variable, expect.toBeOneOf(shown[type] ?? []));
+  expect({ ...chartDefaults, ...untouchedFormValues() }).toHaveProperty(variable, expect.toBeOneOf(shown[type] ?? []));
   for (const option of options) expect(render({ flags: [`--set-string=${variable}=${option}`] }).size).toBeGreaterThan(0);
 });
 
@@ -78,6 +75,18 @@ test("the form begins with the recommended settings, and has no other way to tur
   expect(variables[0]).toBe("recommended");
   expect(variables).toEqual(expect.arrayContaining(["clusterNotification.unchanged", "secrets.namespaces"]));
   expect(variables).not.toContain("clusterNotification.enabled");
+});
+
+test("the untouched form of a new install gives the objects of byApp", () => {
+  const objects = new Map(render({ flags: [`--set-json=${JSON.stringify(untouchedFormValues())}`] }));
+  const recommended = new Map(render({ set: ["recommended=byApp"] }));
+  // The ServiceAccount has an annotation that keeps the decision.
+  for (const it of [objects, recommended]) it.delete("ServiceAccount signalman");
+  expect(objects).toEqual(recommended);
+});
+
+test.each(["byApp", true, "false"])("the untouched form of an upgrade keeps recommended=%j", (recommended) => {
+  expect(untouchedFormValues({ recommended })).toMatchObject({ recommended });
 });
 
 test("the catalog offers the chart in Rancher's own cluster, on the Kubernetes versions that Helm accepts", () => {

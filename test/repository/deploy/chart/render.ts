@@ -1,14 +1,37 @@
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
 import { parseAllDocuments } from "yaml";
 import { findHelm, renderChart, type RenderOptions } from "../../../../scripts/generate/helm.ts";
 import type { Manifest } from "../../../e2e/servers/control-plane/apply.ts";
+import { root } from "../../docs/markdown.ts";
 
 export const helm = findHelm() ?? missing();
+export const chartFolder = join(root, "deploy/chart");
+/** The last release whose chart has only its own names for the usual values. */
+export const beforeUsualValues = "01ee9dc5";
 
 /** The chart's objects by "Kind name", or by "Kind namespace/name" outside of the release's namespace. */
 export function render(options: RenderOptions = {}): ReadonlyMap<string, Manifest> {
-  const documents = parseAllDocuments(renderChart(helm, options));
-  const objects = documents.map((it) => it.toJS() as Manifest | null).filter((it) => it !== null);
-  return new Map(objects.map((it) => [keyOf(it, options.namespace ?? "signalman"), it]));
+  return parseObjects(renderChart(helm, options), options.namespace);
+}
+
+/** The same for the chart in `folder`, with values as a file has them. */
+export function renderValues(values: object, folder = chartFolder): ReadonlyMap<string, Manifest> {
+  const args = ["template", "signalman", folder, "--namespace=signalman", "--values=-"];
+  return parseObjects(execFileSync(helm, args, { input: JSON.stringify(values), encoding: "utf8", stdio: "pipe" }));
+}
+
+export function parseObjects(text: string, namespace = "signalman"): ReadonlyMap<string, Manifest> {
+  const objects = parseAllDocuments(text)
+    .map((it) => it.toJS() as Manifest | null)
+    .filter((it) => it !== null);
+  return new Map(objects.map((it) => [keyOf(it, namespace), it]));
+}
+
+/** Writes the chart of a commit into the empty `folder`. */
+export function extractChart(commit: string, folder: string): void {
+  const input = execFileSync("git", ["archive", `${commit}:deploy/chart`], { cwd: root, maxBuffer: 10_000_000 });
+  execFileSync("tar", ["--extract", `--directory=${folder}`], { input });
 }
 
 function keyOf({ kind, metadata }: Manifest, home: string): string {

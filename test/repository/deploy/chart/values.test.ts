@@ -1,12 +1,8 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { parse } from "yaml";
 import { readSettings } from "../../../../src/settings/settings.ts";
 import { samplePrivateKey } from "../../../support/samples/private-key.ts";
 import { podsOf, refusal, render, variablesOf } from "./render.ts";
 
-const chart = join(import.meta.dirname, "../../../../deploy/chart");
 const byDefault = render();
 
 describe("what is installed", () => {
@@ -265,28 +261,3 @@ describe("invalid values are refused with a remedy", () => {
     expect(refusal({ flags: ["--kube-version=1.29.9"] })).toContain("chart requires kubeVersion: >= 1.30.0-0");
   });
 });
-
-test("values.yaml has every value that the schema knows, and explains it", () => {
-  const text = readFileSync(join(chart, "values.yaml"), "utf8");
-  const schema = JSON.parse(readFileSync(join(chart, "values.schema.json"), "utf8")) as Schema;
-  expect(namesOf(schema)).toEqual(valuesOf(parse(text) as object, schema));
-});
-
-interface Schema {
-  readonly properties?: Readonly<Record<string, Schema>>;
-}
-
-/** `image.tag` for each value that a schema knows. */
-function namesOf({ properties = {} }: Schema, path = ""): readonly string[] {
-  return Object.entries(properties).flatMap(([name, schema]) => {
-    return schema.properties === undefined ? [`${path}${name}`] : namesOf(schema, `${path}${name}.`);
-  });
-}
-
-/** The same for values, as deep as the schema goes. */
-function valuesOf(values: object, { properties = {} }: Schema, path = ""): readonly string[] {
-  return Object.entries(values).flatMap(([name, value]) => {
-    const schema = properties[name];
-    return schema?.properties === undefined ? [`${path}${name}`] : valuesOf(value as object, schema, `${path}${name}.`);
-  });
-}

@@ -1,0 +1,65 @@
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { describeSchema, readChartValues, type ValuesSchema } from "../../../../scripts/generate/chart-values.ts";
+import { root } from "../../docs/markdown.ts";
+import { chartDefaults } from "./rancher-form.ts";
+import { chartFolder, helm, render, renderValues } from "./render.ts";
+
+// test/repository/docs/generated.test.ts fails if the generated parts are stale.
+const read = (file: string) => readFileSync(join(chartFolder, file), "utf8");
+const runHelm = (...args: string[]) => execFileSync(helm, [...args, chartFolder], { encoding: "utf8" });
+const values = readChartValues(read("values.yaml"));
+
+/** The paths of the values that have no description, as deep as the schema goes. */
+function findUndescribed(defaults: object, schema: ValuesSchema, prefix = ""): readonly string[] {
+  return Object.entries(defaults).flatMap(([name, value]) => {
+    const child = schema.properties?.[name];
+    if (child?.description === undefined) return [`${prefix}${name}`];
+    return child.properties === undefined ? [] : findUndescribed(value as object, child, `${prefix}${name}.`);
+  });
+}
+
+test("every value has a description in the schema", () => {
+  expect(findUndescribed(chartDefaults, JSON.parse(read("values.schema.json")) as ValuesSchema)).toEqual([]);
+});
+
+test("a value without a description, or without a type, stops the generator", () => {
+  const schema = { properties: { image: { properties: { tag: { description: "Stale." } } } } };
+  expect(() => describeSchema(schema, new Map([["image", "A."]]))).toThrow("image.tag has no description");
+  expect(() => describeSchema({ properties: {} }, new Map([["image", "A."]]))).toThrow("has no type for image");
+});
+
+test("the defaults that values.yaml shows as comments are the real ones", () => {
+  const unset = values.filter(({ path }) => !path.includes(".") && !(path in chartDefaults));
+  expect(unset.map((it) => it.path)).toContain("replicaCount");
+  expect(renderValues(Object.fromEntries(unset.map((it) => [it.path, it.default])))).toEqual(render());
+});
+
+test("the README has the recommended install, and documents one name of each pair", () => {
+  const readme = runHelm("show", "readme");
+  expect(readme).toContain("helm upgrade --install signalman deploy/chart --namespace signalman --wait --set recommended=byApp");
+  // A release replaces this word with its own address.
+  expect(readme.match(/deploy\/chart/g)).toHaveLength(1);
+  const { aliases } = parse(read("files/other-values.yaml")) as { aliases: Record<string, string> };
+  for (const [alias, name] of Object.entries(aliases)) {
+    expect(readme).toContain(`| \`${name}`);
+    expect(readme).not.toContain(`\`${alias}\``);
+  }
+});
+
+test("helm lint has no remarks", () => {
+  expect(runHelm("lint", "--strict")).not.toMatch(/\[(INFO|WARNING|ERROR)\]/);
+});
+
+test("the icon is the logo, and Artifact Hub gets the licence and every CRD", () => {
+  const { icon, annotations } = parse(runHelm("show", "chart")) as { icon: string; annotations: Record<string, string> };
+  const logo = readFileSync(join(root, "src/commands/board/browser/icon.svg"), "utf8").trim();
+  expect(icon).toBe(`data:image/svg+xml;base64,${btoa(logo)}`);
+  expect(annotations).toHaveProperty(["artifacthub.io/license"], "Apache-2.0");
+  const listed = (parse(annotations["artifacthub.io/crds"] ?? "") as { name: string }[]).map((it) => it.name);
+  const crds = [...render().values()].filter(({ kind }) => kind === "CustomResourceDefinition");
+  expect(listed.toSorted()).toEqual(crds.map((it) => it.metadata.name).toSorted());
+});

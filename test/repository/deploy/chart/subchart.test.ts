@@ -1,0 +1,60 @@
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { chartFolder, podsOf, renderValues } from "./render.ts";
+
+const parent = mkdtempSync(join(tmpdir(), "signalman-parent-"));
+afterAll(() => rmSync(parent, { recursive: true }));
+mkdirSync(join(parent, "charts"));
+cpSync(chartFolder, join(parent, "charts/signalman"), { recursive: true });
+const dependencies = [{ name: "signalman", version: "*", alias: "notifier", condition: "notifier.enabled" }];
+writeFileSync(join(parent, "Chart.yaml"), JSON.stringify({ apiVersion: "v2", name: "platform", version: "1.0.0", dependencies }));
+// `helm template` prints no notes, so the subchart has them as a manifest.
+writeFileSync(
+  join(parent, "charts/signalman/templates/notes.yaml"),
+  '{ kind: Notes, metadata: { name: notes }, text: {{ include (print .Template.BasePath "/NOTES.txt") . | toJson }} }',
+);
+
+test("with an alias and the parent's globals, it has the same objects as alone", () => {
+  const values = { recommended: "byApp", replicaCount: 3, commonLabels: { team: "a" }, podSecurityContext: { runAsUser: null } };
+  const global = { domain: "example.com", image: { tag: "other" }, labels: ["a"] };
+  const objects = new Map(renderValues({ notifier: { ...values, enabled: true }, global }, parent));
+  objects.delete("Notes notes");
+  expect(objects).toEqual(renderValues(values));
+});
+
+test("the parent can leave it out", () => {
+  expect(renderValues({ notifier: { enabled: false } }, parent).size).toBe(0);
+});
+
+test("the parent's registry and pull Secrets reach all Pods", () => {
+  const global = { imageRegistry: "mirror.example.com", imagePullSecrets: ["mirror"] };
+  const notifier = { image: { registry: "ghcr.io", tag: "v1" }, board: { enabled: true } };
+  const objects = renderValues({ notifier, global }, parent);
+  for (const name of ["signalman", "signalman-board"]) {
+    expect(podsOf(objects, name)).toMatchObject({
+      imagePullSecrets: [{ name: "mirror" }],
+      containers: [{ image: "mirror.example.com/signalman:v1" }],
+    });
+  }
+});
+
+test("each value in the notes' commands has the alias before it", () => {
+  const spec = { destinations: [{ name: "a", webhook: { urlSecretRef: { name: "a", key: "url" } } }] };
+  const valueSets = [
+    { replicaCount: 0, board: { enabled: true } },
+    { recommended: "byApp", notifications: [{ metadata: { name: "a", namespace: "b" }, spec }] },
+    { clusterNotification: { enabled: false } },
+  ];
+  const notes = valueSets.map((notifier) => renderValues({ notifier }, parent).get("Notes notes")?.["text"] as string).join("");
+  const names = new Set(notes.match(/(?<=--set\S* '?)[\w.]+/g));
+  expect([...names].filter((it) => !it.startsWith("notifier."))).toEqual([]);
+  expect([...names]).toEqual(
+    expect.arrayContaining(["recommended", "replicaCount", "board.from", "secrets.namespaces"].map((it) => `notifier.${it}`)),
+  );
+});
+
+test("so has the remedy of an error", () => {
+  expect(() => renderValues({ notifier: { replicas: 3, replicaCount: 4 } }, parent)).toThrow("--set notifier.replicas=2");
+});
