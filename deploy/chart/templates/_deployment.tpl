@@ -9,7 +9,9 @@ kind: Deployment
 metadata:
   name: signalman{{ with .shard }}-shard-{{ . }}{{ end }}
   namespace: {{ .root.Release.Namespace }}
-  {{- include "signalman.metadata" (dict "root" .root) | nindent 2 }}
+  {{- /* With this annotation, `doctor` prints no upgrade that would replace the parent chart. */}}
+  {{- $annotations := ternary (dict "signalman.dev/subchart" "true") (dict) (ne (include "signalman.valuePrefix" .root) "") }}
+  {{- include "signalman.metadata" (dict "root" .root "annotations" $annotations) | nindent 2 }}
 spec:
   # The replica that holds the Lease is active. The others are hot standbys.
   replicas: {{ (include "signalman.aliased" .root | fromJson).replicaCount }}

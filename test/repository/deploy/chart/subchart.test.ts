@@ -21,7 +21,10 @@ test("with an alias and the parent's globals, it has the same objects as alone",
   const global = { domain: "example.com", image: { tag: "other" }, labels: ["a"] };
   const objects = new Map(renderValues({ notifier: { ...values, enabled: true }, global }, parent));
   objects.delete("Notes notes");
-  expect(objects).toEqual(renderValues(values));
+  const expected = renderValues(values);
+  // `doctor` recognizes a subchart by this.
+  Object.assign(expected.get("Deployment signalman")!.metadata, { annotations: { "signalman.dev/subchart": "true" } });
+  expect(objects).toEqual(expected);
 });
 
 test("the parent can leave it out", () => {
