@@ -61,7 +61,7 @@ test("the CRDs and the release's Notification survive an uninstall, and the next
 
 test("after an install it says what is missing, and what is wrong with the App's Secret", async () => {
   const notes = await shell(install);
-  expect(notes).toContain("There is no GitHub App yet. In a clone of Signalman: bin/signalman setup");
+  expect(notes).toContain("There is no GitHub App yet. Create one: signalman setup");
   await shell(
     "kubectl create secret generic signalman-github-app --namespace=signalman --from-literal=APP_ID=1 --from-literal=PRIVATE_KEY=x",
   );

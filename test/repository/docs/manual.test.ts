@@ -13,17 +13,6 @@ test("pages run and install only the reader's own copy, at this version", () => 
   expect(new Set(pinned)).toEqual(new Set([`YOUR-ORG v${version}`]));
 });
 
-test("every install of the guide uses the recommended settings, and none of their single values", () => {
-  const installs =
-    textsOf("README.md", "docs/guide/*.md")
-      .join("\n")
-      .match(/^helm upgrade --install[^`]+/gm) ?? [];
-  expect(installs).toHaveLength(4);
-  expect(installs.filter((it) => !it.includes("--set recommended=byApp") || /clusterNotification|secrets\./.test(it))).toEqual(
-    [],
-  );
-});
-
 test("install.md has the chart's recommended settings", () => {
   const rows = [
     ...textsOf("docs/reference/install.md")

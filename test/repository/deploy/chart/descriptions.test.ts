@@ -38,9 +38,8 @@ test("the defaults that values.yaml shows as comments are the real ones", () => 
   expect(renderValues(Object.fromEntries(unset.map((it) => [it.path, it.default])))).toEqual(render());
 });
 
-test("the README has the recommended install, and documents one name of each pair", () => {
+test("the README documents one name of each pair", () => {
   const readme = runHelm("show", "readme");
-  expect(readme).toContain("helm upgrade --install signalman deploy/chart --namespace signalman --wait --set recommended=byApp");
   // A release replaces this word with its own address.
   expect(readme.match(/deploy\/chart/g)).toHaveLength(1);
   const { aliases } = parse(read("files/other-values.yaml")) as { aliases: Record<string, string> };

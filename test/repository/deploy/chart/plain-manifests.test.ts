@@ -1,6 +1,5 @@
-import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { delimiter, dirname, join } from "node:path";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { renderChart } from "../../../../scripts/generate/helm.ts";
@@ -8,15 +7,9 @@ import { plainManifestFiles } from "../../../../scripts/generate/plain-manifests
 import type { Manifest } from "../../../e2e/servers/control-plane/apply.ts";
 import { markedYaml } from "../../docs/markdown.ts";
 import { saveOwnOverlay } from "../own-overlay.ts";
-import { helm, podsOf, variablesOf } from "./render.ts";
+import { helm, podsOf, runKustomize, variablesOf } from "./render.ts";
 
 const root = join(import.meta.dirname, "../../../..");
-
-function runKustomize(folder: string): string {
-  // kubectl is installed where helm is.
-  const PATH = `${process.env["PATH"] ?? ""}${delimiter}${dirname(helm)}`;
-  return execFileSync("kubectl", ["kustomize", folder], { encoding: "utf8", env: { ...process.env, PATH } });
-}
 
 /** Drops the labels and annotations that only Helm needs. */
 function dropHelmMetadata(key: unknown, value: unknown): unknown {

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { parseAllDocuments } from "yaml";
 import { findHelm, renderChart, type RenderOptions } from "../../../../scripts/generate/helm.ts";
 import type { Manifest } from "../../../e2e/servers/control-plane/apply.ts";
@@ -19,6 +19,12 @@ export function render(options: RenderOptions = {}): ReadonlyMap<string, Manifes
 export function renderValues(values: object, folder = chartFolder): ReadonlyMap<string, Manifest> {
   const args = ["template", "signalman", folder, "--namespace=signalman", "--values=-"];
   return parseObjects(execFileSync(helm, args, { input: JSON.stringify(values), encoding: "utf8", stdio: "pipe" }));
+}
+
+export function runKustomize(folder: string): string {
+  // kubectl is installed where helm is.
+  const PATH = `${process.env["PATH"] ?? ""}${delimiter}${dirname(helm)}`;
+  return execFileSync("kubectl", ["kustomize", folder], { encoding: "utf8", env: { ...process.env, PATH } });
 }
 
 export function parseObjects(text: string, namespace = "signalman"): ReadonlyMap<string, Manifest> {
