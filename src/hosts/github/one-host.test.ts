@@ -10,7 +10,7 @@ test.each([
   ["git@bitbucket.org:acme/shop.git", "signalman recipe bitbucket-cloud"],
   ["https://code.example.com/scm/web/shop.git", "signalman recipe bitbucket-data-center"],
   ["ssh://git@bitbucket.example.com:7999/web/shop.git", "signalman recipe bitbucket-data-center"],
-  ["ssh://git@code.example.com:7999/web/shop.git", /GHE_SSH_HOST.*docs\/recipes for Azure DevOps and Bitbucket/],
+  ["ssh://git@code.example.com:7999/web/shop.git", /GHE_SSH_HOST.*a recipe for Azure DevOps and Bitbucket/],
 ])("a github destination for %s is pointed to %s", (repo, remedy) => {
   expect(() => checkHost(parseRepository(repo)!, new Set(["github.com"]))).toThrow(remedy);
 });
