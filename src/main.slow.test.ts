@@ -60,8 +60,8 @@ test("check is a process with an exit code, through a link too", async () => {
     expect({ status, lines: stdout.trimEnd().split("\n") }).toEqual({
       status: 1,
       lines: [
-        '-:1:1: metadata: "metadata" is required. Add it: an object. [MissingField]',
-        '-:1:1: spec: "spec" is required. Add it: an object. [MissingField]',
+        '-:1:1: metadata: "metadata" is required. Add it: { name: … }. [MissingField]',
+        '-:1:1: spec: "spec" is required. Add it: an object with "suspend", "timing", "maxOffline", "targetsFrom", "modified", "overrides", "gitRepos", "helmOps", "destinations" or "targets". [MissingField]',
       ],
     });
   } finally {
