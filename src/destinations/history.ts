@@ -23,8 +23,8 @@ export const history: Destination<HistoryConfig> = {
 };
 
 const remedies: Readonly<Record<number, string>> = {
-  403: ' "signalman doctor" prints the command that restores its roles.',
-  404: " Install Signalman's CRDs.",
+  403: " Apply the roles from Signalman's chart or manifests again.",
+  404: " Install its CustomResourceDefinition from Signalman's chart or manifests.",
 };
 
 /** A refusal is retried and not parked, because nothing tells Signalman when a right or a CRD has come. */

@@ -90,8 +90,8 @@ export async function findLacks(
 }
 
 const fleetRemedy = "Install Fleet, or run Signalman in the cluster that Fleet's controllers run in.";
-const ownRemedy = '"signalman doctor" prints the command that installs them.';
-const rightsRemedy = '"signalman doctor" prints the command that restores its roles.';
+const ownRemedy = "Install them from Signalman's chart or manifests.";
+const rightsRemedy = "Apply the roles from Signalman's chart or manifests again.";
 
 function missingKinds(kinds: readonly KubernetesResource[], remedy: string): readonly string[] {
   if (kinds.length === 0) return [];

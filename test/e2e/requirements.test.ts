@@ -33,7 +33,7 @@ test("a replica that lacks a permission or a CRD is not ready and says why, unti
     await apply(client, manifest, { dryRun: false });
   await says(/^503 [^]*This cluster has no clusters\.fleet\.cattle\.io, .*\. Install Fleet/);
   await installCrds(client, [join(root, "test/e2e/servers/control-plane/fleet-crds.yaml")]);
-  await says(/^503 [^]*This cluster has no notifications\.signalman\.dev, .*\. Install them: kubectl apply -f deploy\/crds\//);
+  await says(/^503 [^]*This cluster has no notifications\.signalman\.dev, .*\. Install them from Signalman's chart/);
   await installCrds(
     client,
     (await readdir(crds)).map((file) => join(crds, file)),

@@ -47,7 +47,7 @@ test("without Fleet's CRDs or its own, Signalman is not ready and logs why, unti
   await shell("kubectl delete -f deploy/crds/");
   await writeSecret(keys);
   await untilLogged(
-    /no .*gitrepos\.fleet\.cattle\.io.*Install Fleet.*no notifications\.signalman\.dev.*kubectl apply -f deploy\/crds/,
+    /no .*gitrepos\.fleet\.cattle\.io.*Install Fleet.*no notifications\.signalman\.dev.*Install them from Signalman's chart/,
   );
   expect((await pods()).filter(isReady)).toEqual([]);
   await shell(`kubectl apply -f deploy/crds/ && kubectl apply -f test/e2e/servers/control-plane/fleet-crds.yaml && ${rolledOut}`);

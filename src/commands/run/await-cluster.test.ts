@@ -52,9 +52,9 @@ test("a replica is ready, and stands for the Lease, once the cluster has all tha
   await pass(0);
   const reason =
     "This cluster has no gitrepos.fleet.cattle.io. Install Fleet, or run Signalman in the cluster that Fleet's controllers run in. " +
-    'This cluster has no notifications.signalman.dev. "signalman doctor" prints the command that installs them. ' +
+    "This cluster has no notifications.signalman.dev. Install them from Signalman's chart or manifests. " +
     "Signalman lacks permission to list bundles.fleet.cattle.io, create deliveries.signalman.dev. " +
-    '"signalman doctor" prints the command that restores its roles.';
+    "Apply the roles from Signalman's chart or manifests again.";
   expect(health.ready()).toEqual({ status: 503, body: `waiting for: cluster\n${reason}\n` });
   await pass(requirementsRetryMs);
   expect(lines).toEqual([reason]);
