@@ -14,7 +14,7 @@ import { Stage } from "./stage.ts";
 
 // The guide, followed with nothing but the files that run.sh has built into release/. A policy requires a label on each Pod.
 
-const owner = "127.0.0.1:5000/acme";
+const owner = "127.0.0.1:5443/acme";
 const chart = `oci://${owner}/signalman/charts/signalman:${version}`;
 const imageFile = `signalman-image-${version}${process.arch === "arm64" ? "-arm64" : ""}.tar`;
 const firstHour = "docs/guide/first-hour.md";

@@ -9,7 +9,7 @@ node_address=10.99.0.1
 # The world outside of the cluster: simulated GitHub and receivers listen here.
 outside_address=10.99.0.10
 # The registry to which release.test.ts pushes the release.
-registry=127.0.0.1:5000
+registry=127.0.0.1:5443
 # For `ctr`, which shows and ends what runs in Pods.
 export CONTAINERD_ADDRESS=$state/run/containerd.sock CONTAINERD_NAMESPACE=k8s.io
 export PATH=$programs:$PATH:/usr/sbin:/sbin
