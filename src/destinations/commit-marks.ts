@@ -156,7 +156,8 @@ async function put(place: Place, write: StatusWrite): Promise<Put> {
         shown = await mark.ask(hosted, write);
         memory.set(JSON.stringify(shown));
       }
-      if (shouldSkipWrite({ over: write.over, wanted }, shown ?? nothingShown)) return { kind: "delivered" };
+      const isKept = attempt.keepsPending === true && wanted.state === "pending" && shown?.state === "pending";
+      if (isKept || shouldSkipWrite({ over: write.over, wanted }, shown ?? nothingShown)) return { kind: "delivered" };
       isWrite = true;
       memory.set(writing);
       const id = await mark.write(hosted, { ...write, worth: worthOf(write, attempt.message) }, shown ?? nothingShown);

@@ -47,6 +47,8 @@ export interface Attempt<Config extends DestinationConfig = DestinationConfig> {
   readonly repository: Repository | null;
   /** True if an earlier attempt may have arrived: ask before writing. */
   readonly verify: boolean;
+  /** See `Send.keepsPending`. */
+  readonly keepsPending?: boolean | undefined;
   /** What a webhook's last delivered message left for follow-ups. */
   readonly thread?: Thread | undefined;
   /** See `Send`. */

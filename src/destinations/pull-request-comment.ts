@@ -5,7 +5,6 @@ import type { Repository } from "../core/git/relation.ts";
 import { announcementBody, isUpdatedAnnouncement, updateAnnouncement } from "../core/message/comment/announcement.ts";
 import { commentMarker, hasCommentMarker } from "../core/message/comment/comment-marker.ts";
 import type { CommentRow } from "../core/message/comment/comment-row.ts";
-import { isFormerLayoutOf } from "../core/former/comment-layout.ts";
 import type { NamedPullRequest } from "../core/message/message.ts";
 import { concernedBy } from "../core/message/pull-request-view.ts";
 import { renderComment } from "../core/message/comment/comment-template.ts";
@@ -22,7 +21,6 @@ import { templateFailed } from "./rendered.ts";
 import { type Told, isNews, nothingTold, showsOpenFailure, toldAfter, toldIn, withTold } from "./told-failures.ts";
 import { writerKey } from "./writer-key.ts";
 import type { HostFailure, HostComments, CommentWrite, OwnComment } from "../ports/git-host.ts";
-import { isSameComment } from "../core/former/same-in-other-words.ts";
 
 /**
  * One comment on each pull request that a rollout adds or removes. It is created at an outcome or after a long wait, and then edited in place, which
@@ -239,7 +237,7 @@ interface Conversation {
 
 /** Finds our first comment with the marker. The author counts too, because others can copy the marker. */
 async function find(writing: Writing): Promise<Conversation> {
-  const { place, marker, announcementMarker, stamp, rows } = writing;
+  const { place, marker, announcementMarker, stamp } = writing;
   const own: OwnComment[] = [];
   for await (const it of place.comments.own(place.pullRequest.number)) own.push(it);
   const marked = (wanted: string) => {
@@ -253,11 +251,7 @@ async function find(writing: Writing): Promise<Conversation> {
     .map((it) => toldIn(it.body))
     .reduce((newest, it) => (it.announcements > newest.announcements ? it : newest), toldInComment);
   const announcement = announcements.at(-1);
-  if (comment === undefined) return { found: null, told, announcement };
-  const { id, body } = comment;
-  const wanted = contentOf(writing, toldInComment).body;
-  const isCurrent = isSameComment(body, wanted) || (place.attempt.config.body === "" && isFormerLayoutOf(body, rows));
-  return { found: { id, hash: hashOf(isCurrent ? wanted : body) }, told, announcement };
+  return { found: comment === undefined ? null : { id: comment.id, hash: hashOf(comment.body) }, told, announcement };
 }
 
 /** A host may change the line ends of a body, and the space at its end. */

@@ -152,7 +152,7 @@ export class Actor {
   }
 
   async #apply(send: Send, rows: DestinationIo["rows"]): Promise<Outcome> {
-    const { stream, rule, message, verify, thread, pendingCommits } = send;
+    const { stream, rule, message, verify, keepsPending, thread, pendingCommits } = send;
     const { clock, io, instance } = this.#ports;
     const attempt = {
       rule,
@@ -160,6 +160,7 @@ export class Actor {
       stream: writerOf(stream),
       instance,
       verify,
+      keepsPending,
       thread,
       pendingCommits,
       repository: parseRepository(message.gitRepo.repo),

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { sampleMessage } from "../message/sample-message.ts";
 import { rowOf } from "../reports/comments/rollout-row.ts";
+import { isOnlyReworded } from "../delivery/stream/received.ts";
 import { newStream } from "../delivery/stream/stream.ts";
 import { hasUnreadError } from "./stream-errors.ts";
 import { restoreStream, storeStream } from "../delivery/storage/stored-stream.ts";
@@ -32,13 +33,22 @@ const identity = {
   subject: "",
 } as const;
 const shownText = `failure 1/1 clusters failed: c1: shop-web: ${error}`;
-const stored = storeStream({ ...newStream(identity), shownText, queue: [message], unanswered: message, row, deployedRow: row });
+const stored = storeStream({
+  ...newStream(identity),
+  destinationType: "commitStatus",
+  shownText,
+  queue: [message],
+  unanswered: message,
+  row,
+  deployedRow: row,
+});
 
 test("an earlier version's messages and rows lose the value, and keep field and cause", () => {
   const former = stored.replace(',"errorsRead":true', "");
   const stream = restoreStream(former);
   expect(hasUnreadError(former)).toBe(true);
   expect(JSON.stringify(stream)).not.toContain("zq7");
+  expect(isOnlyReworded(stream!, "failure 1/1 clusters failed"), "the status is written again").toBe(false);
   expect(stream?.row?.failureMessage).toBe(`shop-web: ${error.replace("zq7", "[withheld]")}`);
   expect(stream?.queue[0]?.rollout.failure?.message).toBe(error.replace("zq7", "[withheld]"));
 });

@@ -22,11 +22,11 @@ export function rereadErrors({ queue, unanswered, row, deployedRow, gate, shownT
 
 /**
  * Replaces a stored status text that quotes an unsafe error. The status on the host still shows that error. So the result must
- * differ from every text that this version writes, or the status would not be written again.
+ * not begin with a status's state, or the status would not be written again (`isOnlyReworded`).
  */
 function rereadShownText(shownText: string): string {
-  const [, state, description = ""] = /^(failure|pending|error) (.*)/s.exec(shownText) ?? [];
-  return rereadSentence(description) === description ? shownText : `${state} with an earlier version's error`;
+  const [, description = ""] = /^(?:failure|pending|error) (.*)/s.exec(shownText) ?? [];
+  return rereadSentence(description) === description ? shownText : "withheld";
 }
 
 /** True for the text of an earlier version's stream that quotes an error. */

@@ -4,6 +4,7 @@ import type { Address } from "../stream/endpoint.ts";
 import { intend, isIntentStored } from "../storage/intent.ts";
 import { traitsOf } from "../../destination/traits.ts";
 import { isWebhook } from "../../destination/kinds.ts";
+import { hasOtherWording } from "../stream/received.ts";
 import { possiblePositions } from "../stream/receiver-position.ts";
 import { numberFront, renewFront, forgetUnanswered } from "../stream/queue.ts";
 import { meansUnsettled } from "../stream/event-meaning.ts";
@@ -181,7 +182,8 @@ function send(state: DeliveryState, due: Due, now: number): DeliveryEffect[] {
   // The destination chooses the write budget by `isUnchanged`, so the flag is dropped if a real change waits behind the message.
   const { isUnchanged: _, ...urgent } = message;
   const linked = withBoardOf(rule, hasOnlyUnchanged(stream) ? message : urgent);
-  const sent = { stream: stream.key, rule, message: linked, verify: front.verify };
+  const keepsPending = front.verify && hasOtherWording(stream);
+  const sent = { stream: stream.key, rule, message: linked, verify: front.verify, keepsPending };
   return [{ kind: "send", send: { ...sent, ...leftAtReceiver(stream, rule) } }];
 }
 

@@ -29,6 +29,8 @@ interface AboutMessage {
 export interface Send extends AboutMessage {
   /** True if an earlier try may have arrived. */
   readonly verify: boolean;
+  /** True if a pending status at the receiver is not overwritten with another one, because only its wording may differ. */
+  readonly keepsPending?: boolean;
   /** Set if `message` is made of the stored messages of several streams. The one answer counts for them all. */
   readonly parts?: readonly AboutMessage[];
   /** What the last delivered message left for follow-ups. */

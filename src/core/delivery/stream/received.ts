@@ -3,7 +3,7 @@ import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import { meansDeployed } from "./event-meaning.ts";
-import { isUnderWayShown, pendingListText, shownText } from "./shown-text.ts";
+import { currentWording, isUnderWayShown, pendingListText, shownText, showsStatus } from "./shown-text.ts";
 import { type ReceiverPosition, positionAfter, isSamePosition, positionOf, possiblePositions } from "./receiver-position.ts";
 import type { Attachment } from "./attachment.ts";
 import { type Change, changeStream } from "./change.ts";
@@ -27,6 +27,8 @@ interface Fields {
   readonly hasOpenFailure: boolean;
   /** The last text sent beside the event, such as a status description. If it changes, the event is sent again. */
   readonly shownText: string;
+  /** The `currentWording` of the version that wrote `shownText`. Only set if that text is a status. */
+  readonly wording?: number | undefined;
   /**
    * For a webhook: the bundles that were reported as failed and have not recovered. Absent if no failure is open, or if an
    * earlier release reported the failure.
@@ -61,6 +63,7 @@ export function receivedAfter(
     runningUnreported: message.runningUnreported ?? "",
     hasOpenFailure: !hasRecovered && (hasOpenFailure || message.rollout.failure !== null),
     shownText: isOpen && !isUnderWayShown(destinationType, message) ? "" : shownText(destinationType, message),
+    wording: showsStatus(destinationType) ? currentWording : undefined,
     shownCauseId: message.rollout.causeId,
     failing: hasRecovered ? undefined : (message.failing ?? failing),
   };
@@ -82,6 +85,25 @@ export function awaitsList({ acknowledged, shownText }: Received, commit: string
 /** True if Pods show a fault that the receiver's last message did not name. */
 export function lacksCause({ shownCauseId }: Received, { causeId }: Pick<Rollout, "causeId">): boolean {
   return causeId !== undefined && causeId !== shownCauseId;
+}
+
+/** True if the receiver shows a status that a version with other words has written. */
+export function hasOtherWording({ destinationType, shownText, wording }: Received): boolean {
+  return showsStatus(destinationType) && shownText !== "" && wording !== currentWording;
+}
+
+/**
+ * True if `text` has the same state (`pending`, `failure`, …) as a status that a version with other words has written. The two
+ * descriptions cannot be compared, so they are assumed to mean the same. A detail that changed during the upgrade is then only
+ * shown with the next update.
+ */
+export function isOnlyReworded(received: Received, text: string): boolean {
+  return hasOtherWording(received) && received.shownText.split(" ", 1)[0] === text.split(" ", 1)[0];
+}
+
+/** Makes `text` the base for later comparisons, without sending it. */
+export function assumeShown(stream: Received, text: string): void {
+  change(stream, { shownText: text, wording: currentWording });
 }
 
 /** Records that the receiver may get `message` from now on. `position` replaces the possible position of the same epoch. */
@@ -175,6 +197,7 @@ export function adoptReceived(stream: Received, other: Received): void {
     runningUnreported,
     hasOpenFailure,
     shownText,
+    wording: other.wording,
     shownCauseId,
     failing: other.failing,
   });

@@ -10,6 +10,18 @@ import { withoutRestarts } from "../../released/pod-cause.ts";
 /** The `shownText` of a webhook that got a success without its list of pull requests. */
 export const pendingListText = "pull requests pending";
 
+/**
+ * Increase this number in a change that rewords a status. The upgrade then does not mistake the new words for an update
+ * (`isOnlyReworded`). Releases up to 0.5.0 stored no number.
+ */
+export const currentWording = 1;
+
+/** True if `shownText` is a status for people, and not a marker or a digest. */
+export function showsStatus(type: DestinationConfig["type"] | ""): boolean {
+  const { followsText } = traitsOf(type);
+  return followsText === "closely" || followsText === "loosely";
+}
+
 /** The text shown beside the event. On a git host, a change of this text alone is reported. */
 export function shownText(type: DestinationConfig["type"] | "", message: Message): string {
   const { event, pullRequestsPending } = message;

@@ -9,7 +9,7 @@ import { attemptOf } from "../../delivery/stream/receiver-position.ts";
 import { withdraw } from "../../delivery/stream/withdraw.ts";
 import type { Pass } from "../pass.ts";
 import { noteConditionError, noteStaleCommit } from "../../delivery/stream/obstacles.ts";
-import { assumeDeployed } from "../../delivery/stream/received.ts";
+import { assumeDeployed, assumeShown } from "../../delivery/stream/received.ts";
 import { recordJournal, recordLedger } from "../../delivery/stream/observed.ts";
 import { emptyLedger } from "../../pull-requests/ledger.ts";
 
@@ -38,6 +38,10 @@ function updateQueue(state: DeliveryState, { stream, rule, rollout, decision }: 
       // At first sight the queue is empty, so there is nothing to withdraw.
       setBaseline(state, { stream, rollout }, now);
       return [];
+    case "reworded":
+      assumeShown(stream, decision.text);
+      markUnsavedWithoutUrgency(state, stream, now);
+      return withdraw(state, { stream, rule }, now);
     case "awaitGit":
     case "awaitDetails":
     case "unconfirmed":

@@ -18,16 +18,15 @@ import { enqueue } from "../../delivery/stream/queue.ts";
 import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
 import { type SeenCommit, isOpen, emptyJournal } from "../../delivery/stream/journal.ts";
 import { shownText } from "../../delivery/stream/shown-text.ts";
-import { type DeliveryState, markUnsaved, openStream } from "../../delivery/stream/state.ts";
+import { type DeliveryState, markUnsaved, markUnsavedWithoutUrgency, openStream } from "../../delivery/stream/state.ts";
 import { type StreamState, identityOf } from "../../delivery/stream/stream.ts";
 import { attachStream } from "./attach-stream.ts";
 import type { Knowledge } from "../../state/knowledge.ts";
 import { withDrift, withVisits } from "./with-visits.ts";
 import { withdraw } from "../../delivery/stream/withdraw.ts";
 import { recordJournal, recordGate, recordMemory } from "../../delivery/stream/observed.ts";
-import { doubtShownText } from "../../delivery/stream/received.ts";
+import { assumeShown, doubtShownText, isOnlyReworded } from "../../delivery/stream/received.ts";
 import { unknownCommit, withCommitInDoubt } from "../../verdict/blanks.ts";
-import { isSameStatus } from "../../former/same-in-other-words.ts";
 
 interface Considered extends GateCheck {
   readonly memory: string;
@@ -118,8 +117,13 @@ function followCommit({ stream, gate, rollout, knowledge }: GatePass): Gate {
 function report(state: DeliveryState, pass: GatePass, now: number): Result {
   const { stream, rule, gate, observation } = pass;
   const message = messageOf(pass, now);
+  const text = shownText(rule.config.type, message);
+  if (surelyShown(stream, message) !== "" && isOnlyReworded(stream, text)) {
+    assumeShown(stream, text);
+    markUnsavedWithoutUrgency(state, stream, now);
+  }
   const shown = surelyShown(stream, message);
-  if (isSameStatus(shown, shownText(rule.config.type, message))) return idle;
+  if (shown === text) return idle;
   if (shown.startsWith("pending ") && message.event === "GitRepoDeploying") {
     const wakeAtMs = stream.lastSentMs + (gate.messages - pendingPause.freeMessages) * pendingPause.stepMs;
     if (wakeAtMs > now) return { ...idle, wakeAtMs };

@@ -20,7 +20,7 @@ import { traitsOf } from "../../destination/traits.ts";
 import { hasAllButCauses, restatedForHistory, withHistoryDetails } from "./for-history.ts";
 import { looksSettled } from "../../delivery/stream/event-meaning.ts";
 import { shownText } from "../../delivery/stream/shown-text.ts";
-import { receivedBy, lacksCause } from "../../delivery/stream/received.ts";
+import { receivedBy, lacksCause, isOnlyReworded } from "../../delivery/stream/received.ts";
 import { resultsByApp, isOwnOutcomeDue } from "./own-statuses.ts";
 import { orderOf, rollbackOf } from "./rollback.ts";
 import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
@@ -29,7 +29,6 @@ import type { Draft, Pass } from "../pass.ts";
 import type { Journal } from "../../delivery/stream/journal.ts";
 import { withoutBlameForUnapplied } from "../changes/unapplied.ts";
 import { unknownCommit } from "../../verdict/blanks.ts";
-import { isSameStatus } from "../../former/same-in-other-words.ts";
 
 /**
  * Pending updates pause for at least this share of the rollout's age. A year then costs some 600 of a commit's 1,000 statuses.
@@ -48,6 +47,7 @@ const looseUpdateShare = 0.2;
  * - nothing: the receiver knows, or did not ask. `wakeAtMs`: when to decide again even without a change.
  * - undecided: the rule's `when` could not be evaluated; nothing is sent.
  * - settled: first sight of a settled rollout. It becomes the baseline; nothing is sent.
+ * - reworded: the receiver shows this state in an earlier version's words. `text` becomes the baseline; nothing is sent.
  * - awaitGit: the order of the commits is not known.
  * - awaitDetails: the order is known, but pull requests or other details of the message are not.
  * - unconfirmed: the commit is older or rewritten, and Fleet is not known to want it.
@@ -57,6 +57,7 @@ export type Decision =
   | { readonly kind: "nothing"; readonly reason: SilenceReason; readonly wakeAtMs: number }
   | { readonly kind: "undecided"; readonly message: Message; readonly error: string }
   | { readonly kind: "settled" }
+  | { readonly kind: "reworded"; readonly text: string }
   | { readonly kind: "awaitGit"; readonly wakeAtMs: number }
   | { readonly kind: "awaitDetails"; readonly wakeAtMs: number }
   | { readonly kind: "unconfirmed"; readonly reason: "behind" | "diverged" }
@@ -194,9 +195,8 @@ function decideDraft(
   const answer = asksFor(rule, message);
   if (answer.kind === "error") return { kind: "undecided", message, error: answer.error };
   if (answer.kind === "no") return nothing("notAsked");
-  // After a try with an unknown outcome, the text at the receiver is unknown.
-  const isShown = !stream.front.verify && isSameStatus(received.shownText, shownText(rule.config.type, message));
-  if (draft.isRestated && (isShown || rollout.awaitsCause === true) && draft.commitResults.length === 0) return nothing("said");
+  const unsent = draft.isRestated && draft.commitResults.length === 0 ? decideByText(draft, message) : null;
+  if (unsent !== null) return unsent;
   // A destination that has shown nothing of this rollout yet uses the shorter pauses of a status.
   const {
     pauseMs,
@@ -211,6 +211,16 @@ function decideDraft(
   const soonestMs = stream.lastSentMs + Math.max(pauseMs, ofBundlesMs, (now - rollout.startedMs) * share, ofPullRequestsMs);
   if (draft.isRestated && soonestMs > now) return nothing("tooSoon", soonestMs);
   return { kind: "say", message };
+}
+
+/** The decision about a message that can only change the text at the receiver; null if it does. */
+function decideByText({ stream, received, rule, rollout }: Draft, message: Message): Decision | null {
+  if (rollout.awaitsCause === true) return nothing("said");
+  // After a try with an unknown outcome, the text at the receiver is unknown.
+  if (stream.front.verify) return null;
+  const text = shownText(rule.config.type, message);
+  if (isOnlyReworded(received, text) && !lacksCause(received, rollout)) return { kind: "reworded", text };
+  return text === received.shownText ? nothing("said") : null;
 }
 
 /**
