@@ -159,7 +159,7 @@ export class DemoWorld {
     const [, named = ""] = description.split("offline: ");
     const isLeftOut = (name: string) => named.includes(name) && !this.fleet.isOnline(name);
     // A success that says that its lines were replaced or changed since claims only that the apps run.
-    const needsLines = !/^Replaced by |; changed since by /.test(description);
+    const needsLines = !/^Overwritten by |; changed since by /.test(description);
     return demoNames.clusters.every((name) => isLeftOut(name) || this.#runs(name, sha, { change, needsLines }));
   }
 
@@ -255,7 +255,7 @@ export async function startDemoWorld(options: DemoWorldOptions = {}): Promise<De
   const repository = await gitHub.createRepository(demoNames.repository);
   gitHub.install("acme");
   const git = new LearntGit(repository, () => gitHub.outage === "up");
-  await git.learn(await repository.git.commit(firstFiles, { message: "Begin" }));
+  await git.learn(await repository.git.commit(firstFiles, { message: "Initial commit" }));
 
   const receiver = createReceiverWorld({ now });
   const slack = createReceiverWorld({ now });

@@ -17,7 +17,7 @@ export function demoActs({ world, product }: ActsOn): ReadonlyMap<string, DemoAc
   let changes = 0;
   const files = () => ({ "web/prices.yaml": `kind: ConfigMap\ndata: { prices: { tea: ${10 + changes} } }\n` });
   const pushable = () => {
-    if (world.gitHub.outage !== "up") throw new Error("GitHub is offline: nobody can push. Bring it back first.");
+    if (world.gitHub.outage !== "up") throw new Error("Cannot push while GitHub is offline. Bring GitHub online first.");
     changes += 1;
   };
   const acts: Record<string, DemoAct> = {
@@ -27,14 +27,15 @@ export function demoActs({ world, product }: ActsOn): ReadonlyMap<string, DemoAc
     },
     breakOrFix: async () => {
       pushable();
-      if (world.isBroken(headOf(world))) await world.push(await mendingFiles(world), { message: "Fix the bundle" });
-      else await world.push({ "web/nothing.yaml": "kind: Nothing\n" }, { message: "Add a kind that no cluster knows" });
+      if (world.isBroken(headOf(world))) await world.push(await mendingFiles(world), { message: "Fix the broken commit" });
+      else await world.push({ "web/nothing.yaml": "kind: Nothing\n" }, { message: "Add a resource of an unknown kind" });
     },
     rollBack: async () => rollBackOrFollow(world),
     forcePush: async () => {
       pushable();
       const parent = world.repository.git.lookup(headOf(world))?.parents[0];
-      if (parent === undefined) throw new Error("The branch has one commit: there is nothing to rewrite. Make a commit first.");
+      if (parent === undefined)
+        throw new Error("The branch has only one commit, so there is nothing to rewrite. Merge a pull request first.");
       await world.rewriteTo(parent);
       await world.push(files(), { message: `Set the price of tea to ${10 + changes} instead` });
     },
@@ -68,6 +69,6 @@ async function mendingFiles(world: DemoWorld): Promise<Files> {
 /** Pins the GitRepo to the newest working commit before the current one. If it is already pinned, removes the pin. */
 function rollBackOrFollow(world: DemoWorld): void {
   const revision = pinnedTo(world) === "" ? workingBefore(world, shownByFleet(world)?.commit ?? "") : "";
-  if (revision === undefined) throw new Error("There is no older commit to roll back to. Make a commit first.");
+  if (revision === undefined) throw new Error("There is no older commit to roll back to. Merge a pull request first.");
   world.act((fleet) => fleet.setRevision(demoNames.gitRepo, revision));
 }

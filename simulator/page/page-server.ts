@@ -38,7 +38,7 @@ export async function startPageServer(options: PageServerOptions): Promise<PageS
   const { port } = options;
   const face = await startHttpFace((request, response) => server.answer(request, response), { port }).catch((error: unknown) => {
     if ((error as NodeJS.ErrnoException).code !== "EADDRINUSE") throw error;
-    throw new Error(`Port ${port}, the page's, is taken. Remedy: --port=0 takes a free one.`, { cause: error });
+    throw new Error(`Port ${port} is already in use. Pass --port=0 to use a free port.`, { cause: error });
   });
   server.host = new URL(face.url).host;
   return {
@@ -71,13 +71,13 @@ class Server {
     for (const [name, value] of Object.entries(securityHeaders)) response.setHeader(name, value);
     const { method = "", url: path = "", headers } = request;
     // Another host name may belong to another site (DNS rebinding), whose pages must not read or act here.
-    if (headers.host !== this.host) return end(response, 421, "This page is at its address only.");
+    if (headers.host !== this.host) return end(response, 421, "Open this page at the URL that the demo printed.");
     const asset = this.#assets.get(path);
     if (method === "GET" && asset !== undefined) {
       response.writeHead(200, { "content-type": asset.contentType }).end(asset.text);
     } else if (method === "GET" && path === "/events") this.#follow(response);
     else if (method === "POST" && path.startsWith("/acts/")) await this.#act(request, response);
-    else end(response, 404, "There is nothing here.");
+    else end(response, 404, "Not found.");
   }
 
   changed(): void {
@@ -96,9 +96,9 @@ class Server {
 
   async #act(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { url = "", headers } = request;
-    if (headers.origin !== `http://${this.host}`) return end(response, 403, "Only this page's own buttons act here.");
+    if (headers.origin !== `http://${this.host}`) return end(response, 403, "Actions are accepted only from the demo page.");
     const act = this.#options.acts.get(url.slice("/acts/".length));
-    if (act === undefined) return end(response, 404, "There is no such button.");
+    if (act === undefined) return end(response, 404, "Unknown action.");
     this.#options.onAct();
     // 204 means done. 200 means that the request is valid but not possible now; the body has the reason for the user.
     const acting = this.#acting.then(act);
@@ -113,7 +113,7 @@ class Server {
   }
 
   #follow(response: ServerResponse): void {
-    if (this.viewers.size >= viewersMax) return end(response, 503, `At most ${viewersMax} browsers at a time.`);
+    if (this.viewers.size >= viewersMax) return end(response, 503, `At most ${viewersMax} browsers can be connected at a time.`);
     response.writeHead(200, { "content-type": "text/event-stream" });
     response.write(`retry: 1000\n${this.#event()}`);
     this.viewers.add(response);

@@ -9,7 +9,7 @@ import { demoStory } from "./demo-story.ts";
 import { gateContext } from "./gate-step.ts";
 import { expectClusters, expectStatus, shownByFleet, statusContext } from "./expectation.ts";
 import { Narrator } from "./narrator.ts";
-import { playStory } from "./play-story.ts";
+import { playStory, usualReadingMs } from "./play-story.ts";
 import { Promises } from "./promises.ts";
 import { patienceMs } from "../../test/patience.ts";
 import { readmeInstall } from "../../test/support/samples/readme-install.ts";
@@ -96,12 +96,24 @@ test("the story plans to show the failure within 45 s, which leaves Fleet and Si
   const steps = demoStory(null);
   const breaking = steps.findIndex(({ title }) => title.includes("breaks"));
   const before = steps.slice(0, breaking);
-  expect(before.map(({ title }) => /It reaches (\w+)/.exec(title)?.[1])).toEqual([undefined, "staging", "production"]);
-  const waitsMs = before.reduce<number>((sum, { readingMs = 0 }) => sum + demoWaits.settleMs + readingMs, demoWaits.errorGraceMs);
+  expect(before.map(({ title }) => /reaches (\w+)/.exec(title)?.[1])).toEqual([undefined, "staging", "production"]);
+  const waitsMs = before.reduce<number>(
+    (sum, { readingMs = usualReadingMs }) => sum + demoWaits.settleMs + readingMs,
+    demoWaits.errorGraceMs,
+  );
   expect(waitsMs).toBeLessThanOrEqual(45_000);
 });
 
 describe("a story", () => {
+  test("pauses after every step for long enough to read it", async () => {
+    const pauses: number[] = [];
+    const steps = demoStory(async () => {}).map((it) => ({ ...it, act: async () => [] }));
+    const read = async (ms: number) => void pauses.push(ms);
+    await playStory(world, steps, { onStep: () => {}, read, patienceMs: 1_000, signal: new AbortController().signal });
+    expect(pauses).toHaveLength(steps.length);
+    expect(Math.min(...pauses)).toBeGreaterThanOrEqual(5_000);
+  });
+
   test("that times out fails, and names the step and the unmet expectation", async () => {
     const step = { title: "Something", act: async () => [expectStatus(head(), "success", /Deployed/)] };
     const playing = playStory(world, [step], { onStep: () => {}, patienceMs: 20, signal: never });
@@ -154,7 +166,7 @@ describe("the demo's promises are broken by", () => {
     const newer = await world.push({ "web/x.yaml": "tea: 2" }, { message: "Two" });
     await expect.poll(() => world.clustersWith(newer)).toBe(3);
     expect([older, newer].map((it) => world.bearsOut(newer, "Deployed", it))).toEqual([false, true]);
-    expect(world.bearsOut(newer, "Replaced by 1234567; web deployed", older)).toBe(true);
+    expect(world.bearsOut(newer, "Overwritten by 1234567; web deployed", older)).toBe(true);
   });
 
   test("a success for a commit that no cluster has yet, but not for the one that still runs", async () => {

@@ -50,10 +50,10 @@ export function demoStory(crash: (() => Promise<void>) | null): readonly StorySt
 }
 
 function failure(known: Known): readonly StoryStep[] {
-  const title = "Tidy fleet.yaml";
+  const title = "Clean up fleet.yaml";
   return [
     {
-      title: "A pull request breaks fleet.yaml: Fleet's Job fails, and Fleet goes on saying Ready",
+      title: "A pull request breaks fleet.yaml. Fleet's Job fails, but the GitRepo still reports Ready",
       act: async (world) => {
         known.broken = await world.mergeChange(title, { "web/fleet.yaml": "defaultNamespace: [shop\n" });
         const { sha } = known.broken;
@@ -61,7 +61,7 @@ function failure(known: Known): readonly StoryStep[] {
       },
     },
     {
-      title: "It is reverted: the revert is green, and the broken pull request is not",
+      title: "The pull request is reverted. The revert succeeds, and the broken pull request is marked as reverted",
       act: async (world) => {
         const { broken } = known;
         const body = `Reverts ${demoNames.repository}#${broken.number}`;
@@ -86,15 +86,15 @@ function wrongTag(): readonly StoryStep[] {
   const cause = /1\.8\.l cannot be pulled: not found \(seen on \w+/;
   return [
     {
-      title: "A tag has a typo. Fleet says only that Pods are not ready; after 15 s Signalman reads the cause from the Pods",
-      readingMs: 6_000,
+      title:
+        "An image tag has a typo. Fleet reports only that Pods are not ready. After 15 s, Signalman reads the cause from the Pods",
       act: async (world) => {
         const { number, sha } = await world.mergeChange("Update cart", cart("1.8.l"));
         return [expectStatus(sha, "pending", cause), expectComment(number, cause)];
       },
     },
     {
-      title: "It is reverted",
+      title: "The typo is reverted, and cart is deployed again",
       act: async (world) => {
         const { number, sha } = await world.mergeChange('Revert "Update cart"', cart("1.7.2"));
         return [
@@ -110,7 +110,7 @@ function wrongTag(): readonly StoryStep[] {
 function clusterAway(): readonly StoryStep[] {
   return [
     {
-      title: "lisbon has been switched off for an hour; the Notification lets an outcome leave one such cluster out",
+      title: "The cluster lisbon has been offline for an hour. maxOffline allows the rollout to succeed without it",
       act: async (world) => {
         world.act((fleet) => fleet.setClusterAway("lisbon", 3_600_000));
         const { number, sha, headSha } = await world.mergeChange("Sell coffee", prices("{ tea: 2, coffee: 3 }"));
@@ -128,7 +128,7 @@ function clusterAway(): readonly StoryStep[] {
 function quickCommits(known: Known): readonly StoryStep[] {
   return [
     {
-      title: "Two quick commits; tokyo is offline when the first one arrives",
+      title: "The cluster tokyo goes offline, and a commit is pushed. Its status stays pending",
       act: async (world) => {
         world.act((fleet) => fleet.setClusterOnline("tokyo", false));
         known.slow = await world.push(prices("{ tea: 4 }"), { message: "Raise prices" });
@@ -136,11 +136,11 @@ function quickCommits(known: Known): readonly StoryStep[] {
       },
     },
     {
-      title: "The second commit; tokyo comes back",
+      title: "A second commit is pushed, and tokyo comes back online. Both commits are reported as deployed",
       act: async (world) => {
         known.newest = await world.push(
           { "web/stock.yaml": "kind: ConfigMap\ndata: { tea: 40 }\n" },
-          { message: "Show the stock" },
+          { message: "Show stock levels" },
         );
         world.act((fleet) => fleet.setClusterOnline("tokyo", true));
         return [
@@ -157,7 +157,7 @@ function rollback(known: Known): readonly StoryStep[] {
   const rolledBack = /^Rolled back to/;
   return [
     {
-      title: "A rollback: spec.revision is pinned to the first commit, from before the pull requests",
+      title: "An operator rolls back by pinning spec.revision to the first commit. The later commits are marked as rolled back",
       act: async (world) => {
         const { number, headSha } = known.pullRequest;
         world.act((fleet) => fleet.setRevision(demoNames.gitRepo, known.first));
@@ -171,7 +171,7 @@ function rollback(known: Known): readonly StoryStep[] {
       },
     },
     {
-      title: "The pin is taken away: the newest commit again",
+      title: "The operator removes the pin, and the latest commit is deployed again",
       act: async (world) => {
         const { number, sha, headSha } = known.pullRequest;
         world.act((fleet) => fleet.setRevision(demoNames.gitRepo, ""));
@@ -193,9 +193,9 @@ function rollback(known: Known): readonly StoryStep[] {
 function forcePush(known: Known, crash: (() => Promise<void>) | null): readonly StoryStep[] {
   return [
     {
-      title: "The receiver goes down; a force-push replaces the two quick commits",
+      title: "The webhook receiver goes down, and a force-push replaces the last two commits",
       // Signalman stores in this time that Slack has its messages. After a crash before that, it would send them again.
-      readingMs: 5_000,
+      readingMs: 8_000,
       act: async (world) => {
         world.receiver.behave({ kind: "status", status: 503 });
         await world.rewriteTo(known.last);
@@ -205,7 +205,7 @@ function forcePush(known: Known, crash: (() => Promise<void>) | null): readonly 
     },
     ...(crash === null ? [] : [crashing(crash)]),
     {
-      title: "The receiver is up again and gets what it missed",
+      title: "The webhook receiver comes back up and receives the message that it missed",
       act: async (world) => {
         world.receiver.behave({ kind: "ok" });
         return [expectEvent("GitRepoReady", known.newest)];
@@ -216,7 +216,7 @@ function forcePush(known: Known, crash: (() => Promise<void>) | null): readonly 
 
 function crashing(crash: () => Promise<void>): StoryStep {
   return {
-    title: "Signalman is killed (kill -9) and started anew; it knows only what lies in Kubernetes",
+    title: "Signalman is killed (kill -9) and restarted. It restores its state from Kubernetes",
     act: async () => {
       await crash();
       return [];

@@ -7,7 +7,7 @@ export const gateContext = `gate/${demoNames.namespace}/${demoNames.gitRepo}`;
 
 /** Adds a gate, and waits until it opens for the commit that runs. A real one takes minutes or days. */
 export const gateStep = {
-  title: "A gate is added: a status that turns green once the commit has run healthy on every cluster for 3 s",
+  title: "A gate is added. This status succeeds after the commit has been healthy on every cluster for 3 s",
   act: async ({ objects, repository }: DemoWorld): Promise<readonly Expectation[]> => {
     const spec = {
       ...demoJudging,

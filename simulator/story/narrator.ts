@@ -54,17 +54,17 @@ export class Narrator {
   /** Every request that GitHub, Slack and the receiver got, in order. */
   tellRequests(): void {
     const { gitHub, receiver, slack } = this.#world;
-    this.step(`What GitHub got (${gitHub.requests.length} requests)`);
+    this.step(`Requests to GitHub (${gitHub.requests.length})`);
     for (const { status, method, path, query, body } of gitHub.requests) {
       this.#options.print(
         `  ${status} ${method} ${path}${query}${body === undefined ? "" : ` ${cut(JSON.stringify(body), 400)}`}`,
       );
     }
-    this.step(`What Slack got (${slack.requests.length} requests)`);
+    this.step(`Requests to Slack (${slack.requests.length})`);
     for (const { status, method, path, body } of slack.requests) {
       this.#options.print(`  ${status} ${method} ${path} ${cut(body.replaceAll(/\s+/g, " "), 400)}`);
     }
-    this.step(`What the receiver got (${receiver.requests.length} requests)`);
+    this.step(`Requests to the webhook receiver (${receiver.requests.length})`);
     for (const { status, method, path, headers, body } of receiver.requests) {
       this.#options.print(`  ${status} ${method} ${path} webhook-id=${headers["webhook-id"] ?? ""} ${cut(body, 400)}`);
     }
@@ -81,7 +81,7 @@ export class Narrator {
     const isLie = shown.isReady && truth < length;
     const words = shown.isReady ? "Ready" : "not ready";
     const held = `on ${truth} of ${length} clusters`;
-    this.#line("Fleet", "blue", `${short(shown.commit)} ${words}, really ${isLie ? this.#paint(held, "red") : held}`);
+    this.#line("Fleet", "blue", `${short(shown.commit)} ${words}; actually running ${isLie ? this.#paint(held, "red") : held}`);
   }
 
   #tellGitHub({ method, path, body, status }: GitHubRequest): void {
@@ -98,7 +98,7 @@ export class Narrator {
       );
     } else {
       const verdict = verdictOf(said.body ?? "") || announcementOf(said.body ?? "");
-      this.#line("Signalman", "magenta", `pull-request comment ${method === "POST" ? "written" : "edited"}: ${verdict}`);
+      this.#line("Signalman", "magenta", `pull request comment ${method === "POST" ? "created" : "edited"}: ${verdict}`);
     }
   }
 

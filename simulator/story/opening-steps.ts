@@ -34,7 +34,6 @@ export function keepBusy(world: DemoWorld, ...busy: readonly string[]): void {
 function firstDeployment(opened: Opened): StoryStep {
   return {
     title: "Fleet deploys the apps web, cart and search to staging (berlin) and production (lisbon, tokyo)",
-    readingMs: 4_000,
     act: async (world) => {
       opened.first = world.repository.git.head(world.repository.defaultBranch) ?? "";
       const { gitRepo: name, repo } = demoNames;
@@ -51,7 +50,6 @@ function throughTheStages(opened: Opened): readonly StoryStep[] {
   return [
     {
       title: "A pull request is merged. It reaches staging first, and its status stays pending",
-      readingMs: 6_000,
       act: async (world) => {
         keepBusy(world, "lisbon", "tokyo");
         opened.pullRequest = await world.mergeChange("Show prices", { ...prices("{ tea: 3 }"), ...web("2.4.1") });
@@ -59,14 +57,14 @@ function throughTheStages(opened: Opened): readonly StoryStep[] {
       },
     },
     {
-      title: "It reaches production. Signalman comments on the pull request, and tells Slack",
+      title: "The change reaches production. Signalman comments on the pull request and posts to Slack",
       readingMs: 8_000,
       act: async (world) => {
         keepBusy(world);
         const { number, sha, headSha } = opened.pullRequest;
         return [
           ...[sha, headSha].map((it) => expectStatus(it, "success", deployed("web 2.4.1"))),
-          expectComment(number, /✅ web 2.4.1 is deployed to staging and production.* image web `2.4.0` → `2.4.1`/s),
+          expectComment(number, /✅ web 2.4.1 is deployed to staging and production.*Image: web `2.4.0` → `2.4.1`/s),
           expectChat(/^✅ web 2.4.0 → 2.4.1 is deployed to staging and production$/m),
           expectEvent("GitRepoReady", sha),
         ];
@@ -81,7 +79,7 @@ function breakingChange(opened: Opened): readonly StoryStep[] {
   let broken = 0;
   return [
     {
-      title: "The next pull request breaks web. Signalman gives Fleet 10 s to recover, and then says why it failed",
+      title: "The next pull request breaks web. Signalman waits 10 s for Fleet to recover, then reports the cause",
       readingMs: 15_000,
       act: async (world) => {
         const { number, sha } = await world.mergeChange(title, web("2.5.0", "  selector: changed\n"));
@@ -90,8 +88,7 @@ function breakingChange(opened: Opened): readonly StoryStep[] {
       },
     },
     {
-      title: "It is reverted, and web is well again",
-      readingMs: 5_000,
+      title: "The pull request is reverted, and web is healthy again",
       act: async (world) => {
         const { sha } = await world.mergeChange(`Revert "${title}"`, web("2.4.1"), `Reverts ${demoNames.repository}#${broken}`);
         opened.last = sha;

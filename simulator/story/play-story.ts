@@ -6,28 +6,31 @@ export interface StoryStep {
   readonly title: string;
   /** Performs the action and returns the expected results. */
   readonly act: (world: DemoWorld) => Promise<readonly Expectation[]>;
-  /** How long the results then stay, so that people can read them. Absent: the story goes on at once. */
+  /** How long the results then stay, so that people can read them. The default is `usualReadingMs`. */
   readonly readingMs?: number;
 }
 
 export interface PlayOptions {
   /** Called before each step. */
   readonly onStep: (title: string) => void;
-  /** Called when the results of a step with `readingMs` are there. The story waits for it. Absent: nobody reads. */
+  /** Called when the results of a step are visible. The story waits for it. If absent, the story does not pause. */
   readonly read?: (readingMs: number) => Promise<void>;
   /** How long a step's expectations may stay unmet, in milliseconds. */
   readonly patienceMs: number;
   readonly signal: AbortSignal;
 }
 
+/** Enough to read a step's title and look at its results. */
+export const usualReadingMs = 6_000;
+
 /** Plays a story to its end. Rejects if it is aborted, or if a step times out; that error lists the unmet expectations. */
 export async function playStory(world: DemoWorld, steps: readonly StoryStep[], options: PlayOptions): Promise<void> {
-  for (const { title, act, readingMs } of steps) {
+  for (const { title, act, readingMs = usualReadingMs } of steps) {
     options.signal.throwIfAborted();
     options.onStep(title);
     const expectations = await act(world);
     await met(world, expectations, { title, ...options });
-    if (readingMs !== undefined) await options.read?.(readingMs);
+    await options.read?.(readingMs);
   }
 }
 
@@ -50,7 +53,7 @@ async function met(
     };
     const timer = setTimeout(() => {
       const texts = missing().map(({ text }) => `- ${text}`);
-      end(() => reject(new Error(`"${title}" was not seen through in ${patienceMs} ms. Still missing:\n${texts.join("\n")}`)));
+      end(() => reject(new Error(`"${title}" did not finish within ${patienceMs} ms. Still waiting for:\n${texts.join("\n")}`)));
     }, patienceMs);
     const unfollow = world.onChange(look);
     signal.addEventListener("abort", abandon, { once: true });

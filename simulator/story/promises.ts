@@ -20,7 +20,7 @@ export class Promises {
       const [shown, change] = context === statusContext ? [shownByFleet(world)?.commit ?? "", commit] : [commit, ""];
       const held = world.clustersWith(shown, change);
       if (!world.bearsOut(shown, description, change))
-        this.#lies.push(`success was said while ${held} clusters held ${shown.slice(0, 7)}`);
+        this.#lies.push(`success was reported while ${held} clusters ran ${shown.slice(0, 7)}`);
     });
   }
 
@@ -40,7 +40,7 @@ export class Promises {
     const shas = new Set(gitHub.requests.flatMap(({ path }) => /\/statuses\/([0-9a-f]{40})$/.exec(path)?.[1] ?? []));
     return [...shas].flatMap((sha) => {
       const status = gitHub.latestStatuses(demoNames.repository, sha).get(statusContext);
-      return status?.state === "pending" ? [`${sha.slice(0, 7)} is left pending: ${status.description ?? ""}`] : [];
+      return status?.state === "pending" ? [`${sha.slice(0, 7)} is still pending: ${status.description ?? ""}`] : [];
     });
   }
 }
@@ -52,6 +52,6 @@ export function webhooksOutOfOrder({ receiver }: DemoWorld): readonly string[] {
     const { stream = "", sequence = 0 } = eventOf(body) ?? {};
     const before = last.get(stream) ?? -1;
     last.set(stream, sequence);
-    return sequence > before ? [] : [`sequence ${sequence} came after ${before}`];
+    return sequence > before ? [] : [`sequence ${sequence} arrived after ${before}`];
   });
 }

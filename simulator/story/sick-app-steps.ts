@@ -6,14 +6,14 @@ const cart = { gitRepo: demoNames.gitRepo, path: "cart", cluster: "tokyo" };
 /** Two apps of one GitRepo fail one after the other. Each has an alert of its own, and an end of its own. */
 export const sickAppSteps = [
   {
-    title: "A pull request breaks search with a kind that no cluster knows, and nobody fixes it",
+    title: "A pull request breaks search by adding a resource of an unknown kind. The app stays broken for now",
     act: async (world: DemoWorld) => {
-      const { sha } = await world.mergeChange("Index the shop", { "search/index.yaml": "kind: Nothing\n" });
+      const { sha } = await world.mergeChange("Add a search index", { "search/index.yaml": "kind: Nothing\n" });
       return [expectAppEvent("AppFailed", "search"), expectStatus(sha, "failure", /\bsearch\b.* failed in /)];
     },
   },
   {
-    title: "A pull request changes web. It is green, because its status is about the apps that it changed",
+    title: "A pull request changes web. It succeeds, because its status covers only the apps that it changed",
     act: async (world: DemoWorld) => {
       const { number, sha, headSha } = await world.mergeChange("Greet visitors", { "web/greeting.yaml": "kind: ConfigMap\n" });
       return [
@@ -23,23 +23,23 @@ export const sickAppSteps = [
     },
   },
   {
-    title: "Somebody deletes cart's Deployment in tokyo. The GitRepo is red already, and cart still gets an alert of its own",
+    title: "Someone deletes the cart Deployment on tokyo. The GitRepo is already failing, but cart gets a separate alert",
     act: async (world: DemoWorld) => {
       world.act((fleet) => fleet.deleteWorkload(cart));
       return [expectAppEvent("AppFailed", "cart")];
     },
   },
   {
-    title: "The Deployment is back. The alert of cart ends, and that of search stays open",
+    title: "The Deployment is restored. The alert for cart is resolved, and the alert for search stays open",
     act: async (world: DemoWorld) => {
       world.act((fleet) => fleet.setWhole(cart, true));
       return [expectAppEvent("AppRecovered", "cart")];
     },
   },
   {
-    title: "search is fixed, and its alert ends too",
+    title: "A pull request fixes search, and its alert is resolved too",
     act: async (world: DemoWorld) => {
-      const { sha, headSha } = await world.mergeChange("Mend the index", { "search/index.yaml": "kind: ConfigMap\n" });
+      const { sha, headSha } = await world.mergeChange("Fix the index", { "search/index.yaml": "kind: ConfigMap\n" });
       return [
         expectAppEvent("AppRecovered", "search"),
         ...[sha, headSha].map((it) => expectStatus(it, "success", deployed("search"))),

@@ -61,7 +61,7 @@ async function narrate(stage: Stage, narration: Narration): Promise<number> {
   print(ending(problems));
   if (once) return problems?.length === 0 ? 0 : 1;
   print("The demo runs until you press Ctrl-C. Use the page's buttons, or explore with kubectl and curl.");
-  if (board !== null) print(`The board shows what runs now, and what happened before: ${board.url}`);
+  if (board !== null) print(`The board shows current versions and rollout history: ${board.url}`);
   if (!signal.aborted) await events.once(signal, "abort");
   narrator.stop();
   return problems === null || problems.length === 0 ? 0 : 1;
@@ -96,7 +96,7 @@ async function playDemoStory(
 }
 
 function ending(problems: readonly string[] | null): string {
-  if (problems === null) return "You took over, so the story stops here.";
-  if (problems.length === 0) return "The story came to its end, and every promise was kept.";
-  return `Not as promised:\n${problems.join("\n")}`;
+  if (problems === null) return "You pressed a button, so the walkthrough has stopped.";
+  if (problems.length === 0) return "The walkthrough is complete. All guarantees held.";
+  return `The walkthrough failed:\n${problems.join("\n")}`;
 }

@@ -3,7 +3,7 @@ import { element, time } from "./element.ts";
 
 /** The messages that Slack has got, drawn as a channel. Only a link to the board works, because the simulated GitHub has no pages. */
 export function chat(messages: readonly ChatMessageView[]): readonly HTMLElement[] {
-  if (messages.length === 0) return [element("p", { class: "empty" }, "No message yet.")];
+  if (messages.length === 0) return [element("p", { class: "empty" }, "No messages yet.")];
   return [element("ol", {}, ...messages.map(message))];
 }
 

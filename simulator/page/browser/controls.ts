@@ -5,20 +5,23 @@ export function connectControls(): void {
   for (const button of buttons()) button.addEventListener("click", () => void press(button));
 }
 
-/** Updates the buttons' labels and switches in place, so that the focus is kept. */
+/** Updates the buttons' labels in place, so that the focus is kept. */
 export function updateControls({ world, clusters, fleet }: DemoView): void {
-  const switches: Record<string, boolean> = { gitHub: world.isGitHubUp, receiver: world.isReceiverUp };
-  for (const { name, state } of clusters) switches[`cluster-${name}`] = state !== "offline";
+  const systems = new Map([
+    ["gitHub", { name: "GitHub", isOnline: world.isGitHubUp }],
+    ["receiver", { name: "the webhook receiver", isOnline: world.isReceiverUp }],
+    ...clusters.map(({ name, state }) => [`cluster-${name}`, { name, isOnline: state !== "offline" }] as const),
+  ]);
   const names: Record<string, string> = {
-    breakOrFix: world.isBroken ? "Fix the bundle" : "Break a bundle",
-    rollBack: fleet.pinnedTo === "" ? "Roll back" : "Follow main again",
+    breakOrFix: world.isBroken ? "Push a fix" : "Push a broken commit",
+    rollBack: fleet.pinnedTo === "" ? "Roll back one commit" : "Undo the rollback",
     crash: world.pid === 0 ? "Signalman is down" : "Crash Signalman",
   };
   for (const button of buttons()) {
     const act = button.dataset["act"] ?? "";
-    const isOn = switches[act];
-    if (isOn !== undefined) button.setAttribute("aria-checked", String(isOn));
-    const name = names[act];
+    const system = systems.get(act);
+    button.classList.toggle("offline", system?.isOnline === false);
+    const name = system ? (system.isOnline ? `Take ${system.name} offline` : `Bring ${system.name} online`) : names[act];
     if (name !== undefined && button.textContent !== name) button.textContent = name;
   }
 }
@@ -34,7 +37,7 @@ async function press(button: HTMLButtonElement): Promise<void> {
     const response = await fetch(`/acts/${button.dataset["act"]}`, { method: "POST", signal: AbortSignal.timeout(30_000) });
     say(await response.text());
   } catch {
-    say("The demo does not answer. Is it still running?");
+    say("The demo is not responding. Is it still running?");
   } finally {
     button.removeAttribute("aria-busy");
   }

@@ -7,11 +7,11 @@ export function clusters({ clusters, fleet }: DemoView): readonly HTMLElement[] 
   const claim = fleet.isReady ? "Ready" : "not Ready";
   const shown =
     fleet.commit === ""
-      ? element("p", { class: "note" }, "Fleet names no commit yet.")
+      ? element("p", { class: "note" }, "Fleet has not reported a commit yet.")
       : element(
           "p",
           { class: "note" },
-          "Fleet’s GitRepo says: ",
+          "GitRepo status in Fleet: ",
           sha(fleet.commit),
           ` ${claim}`,
           fleet.pinnedTo === "" ? null : ` (pinned to ${fleet.pinnedTo.slice(0, 7)})`,
@@ -24,8 +24,8 @@ function cluster({ name, stage, state, behind, apps }: ClusterView): HTMLElement
     "li",
     { class: state },
     element("p", {}, element("strong", {}, name), " ", element("span", { class: "note" }, stage)),
-    element("p", { class: "state" }, state === "behind" && behind.length > 0 ? `waits for ${behind.join(", ")}` : state),
-    element("p", { class: "apps note" }, ...(apps.length === 0 ? ["nothing yet"] : apps).map((it) => element("span", {}, it))),
+    element("p", { class: "state" }, state === "behind" && behind.length > 0 ? `${behind.join(", ")} not up to date` : state),
+    element("p", { class: "apps note" }, ...(apps.length === 0 ? ["no apps yet"] : apps).map((it) => element("span", {}, it))),
   );
 }
 
@@ -35,7 +35,7 @@ export function history({ commits }: DemoView): readonly HTMLElement[] {
 }
 
 function commit({ sha: name, subject, atMs, pullRequest, isHead, isOnBranch, status, gate }: CommitView): HTMLElement {
-  const said = status === null ? "nothing said yet" : status.description;
+  const said = status === null ? "no status yet" : status.description;
   return element(
     "li",
     { class: `${isOnBranch ? "" : "gone"} ${isHead ? "head" : ""}` },
@@ -61,7 +61,7 @@ function commit({ sha: name, subject, atMs, pullRequest, isHead, isOnBranch, sta
               `#${pullRequest}`,
             ),
         isHead ? element("span", { class: "pill head" }, "main") : null,
-        isOnBranch ? null : element("span", { class: "pill" }, "force-pushed away"),
+        isOnBranch ? null : element("span", { class: "pill" }, "removed by force-push"),
       ),
       element("p", { class: "note" }, sha(name), ` ${said}`),
       gate === null
@@ -69,7 +69,7 @@ function commit({ sha: name, subject, atMs, pullRequest, isHead, isOnBranch, sta
         : element(
             "p",
             { class: "note" },
-            element("strong", {}, gate.state === "success" ? "Gate open" : "Gate closed"),
+            element("strong", {}, gate.state === "success" ? "Gate open" : "Gate not open"),
             `: ${gate.description}`,
           ),
     ),

@@ -16,7 +16,7 @@ function show(view: DemoView): void {
   latest = view;
   document.getElementById("board")?.setAttribute("href", view.boardUrl);
   draw("story", { step: view.step, isLost: false }, () => [
-    element("span", {}, view.step ?? "It is yours now: press one of the buttons below."),
+    element("span", {}, view.step ?? "Use the buttons below to try it yourself."),
   ]);
   const { promises } = view;
   draw("true", promises, () => truth(view));

@@ -4,9 +4,9 @@ import { type Child, element, sha, time } from "./element.ts";
 /** The "True" card: how often the clusters bore Signalman's "deployed" out. Fleet's `Ready` is only the comparison. */
 export function truth({ promises: { naive, signalman } }: DemoView): readonly HTMLElement[] {
   return [
-    element("h2", {}, "True"),
-    figure({ kept: signalman.said - signalman.wrong, of: signalman.said }, "reports of “deployed” were true"),
-    element("p", { class: "note" }, `For comparison, Fleet’s own Ready came too early ${naive.wrong} of ${naive.said} times.`),
+    element("h2", {}, "Accurate"),
+    figure({ kept: signalman.said - signalman.wrong, of: signalman.said }, "reports of “deployed” were correct"),
+    element("p", { class: "note" }, `For comparison, Fleet reported Ready too early ${naive.wrong} of ${naive.said} times.`),
   ];
 }
 
@@ -26,15 +26,15 @@ export function order({ promises }: DemoView): readonly HTMLElement[] {
   const { count, outOfOrder } = promises.delivered;
   return [
     element("h2", {}, "In git order"),
-    figure({ kept: count - outOfOrder, of: count }, "webhooks came in order"),
+    figure({ kept: count - outOfOrder, of: count }, "webhooks arrived in order"),
     promises.overtaken === null
-      ? element("p", { class: "note" }, "Merge two pull requests quickly: the first one is overtaken.")
+      ? element("p", { class: "note" }, "Merge two pull requests quickly to see the second rollout replace the first.")
       : overtaken(promises.overtaken),
   ];
 }
 
 function overtaken({ commit, subject, description }: OvertakenView): HTMLElement {
-  return element("p", { class: "note" }, "A newer commit overtook ", sha(commit), ` “${subject}”. Its status: “${description}”.`);
+  return element("p", { class: "note" }, "A newer commit replaced ", sha(commit), ` “${subject}”. Its status: “${description}”.`);
 }
 
 /** The "Nothing lost" card: the webhooks that arrived, and what became of the messages that were pending at a crash. */
@@ -42,21 +42,30 @@ export function nothingLost({ promises: { crashes, delivered } }: DemoView): rea
   const [newest] = crashes;
   return [
     element("h2", {}, "Nothing lost"),
-    figure({ kept: delivered.count - delivered.twice, of: delivered.count }, "webhooks reached the receiver once"),
-    delivered.waiting === 0 ? null : element("p", { class: "note" }, `Waiting for the receiver: ${delivered.waiting} more.`),
+    figure(
+      { kept: delivered.count - delivered.twice, of: delivered.count + delivered.waiting },
+      "webhooks were delivered exactly once",
+    ),
+    delivered.waiting === 0
+      ? null
+      : element("p", { class: "note" }, `${delivered.waiting} queued until the receiver is back online.`),
     newest === undefined
-      ? element("p", { class: "note" }, "Take the receiver offline, merge, crash Signalman, bring the receiver back.")
+      ? element(
+          "p",
+          { class: "note" },
+          "To test this, take the receiver offline, merge a pull request, crash Signalman, and bring the receiver online.",
+        )
       : crash(newest),
   ];
 }
 
 function crash({ atMs, pid, upMs, owed, survivors }: CrashView): HTMLElement {
-  const back = upMs === null ? "starting again…" : `a new process ${time(upMs - atMs)} later`;
+  const back = upMs === null ? "is restarting" : `restarted ${time(upMs - atMs)} later`;
   const [first] = survivors;
-  const came = first === undefined ? waiting(owed) : `Came at ${time(first.atMs)}: ${first.text}.`;
-  return element("p", { class: "note" }, `Process ${pid} killed (kill -9) at ${time(atMs)}, ${back}. ${came}`);
+  const came = first === undefined ? waiting(owed) : `Delivered at ${time(first.atMs)}: ${first.text}.`;
+  return element("p", { class: "note" }, `Process ${pid} was killed (kill -9) at ${time(atMs)} and ${back}. ${came}`);
 }
 
 function waiting(owed: number): string {
-  return owed === 0 ? "It owed nothing then." : `It owed ${owed}, stored in Kubernetes: they wait.`;
+  return owed === 0 ? "No messages were queued." : `Queued messages stored in Kubernetes: ${owed}.`;
 }

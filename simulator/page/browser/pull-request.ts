@@ -3,7 +3,7 @@ import { element, mark, sha, time } from "./element.ts";
 
 /** A pull request as GitHub would show it: its title, and the comment that Signalman keeps up to date. */
 export function pullRequest(shown: PullRequestView | null): readonly HTMLElement[] {
-  if (shown === null) return [element("p", { class: "empty" }, "No pull request yet. The story merges one in a moment.")];
+  if (shown === null) return [element("p", { class: "empty" }, "No pull request yet. The walkthrough merges one shortly.")];
   const { number, title, author, mergeCommitSha, comments } = shown;
   const [first] = comments;
   const isMerged = mergeCommitSha !== null;
@@ -21,7 +21,7 @@ export function pullRequest(shown: PullRequestView | null): readonly HTMLElement
 
 /** Until there is an outcome, only the merge commit's status shows how far the rollout is. */
 function beforeComment({ mergeCommitSha, mergeStatus }: PullRequestView): readonly HTMLElement[] {
-  const hint = element("p", { class: "empty" }, "Signalman comments when the change has an outcome.");
+  const hint = element("p", { class: "empty" }, "Signalman comments when the change is deployed or fails.");
   if (mergeCommitSha === null || mergeStatus === null) return [hint];
   const box = element(
     "section",

@@ -3,9 +3,9 @@ import { element, mark, sha, time } from "./element.ts";
 
 /** Each "deployed" report of the naive reader, next to Signalman's status for the same commit. */
 export function words({ words, promises: { clusterCount } }: DemoView): readonly HTMLElement[] {
-  if (words.length === 0) return [element("p", { class: "empty" }, "Nobody has said anything yet.")];
+  if (words.length === 0) return [element("p", { class: "empty" }, "No reports yet.")];
   const rows = words.map((it) => word(it, clusterCount));
-  const heads = ["Commit", "A reader of Fleet’s Ready", "Signalman"].map((text) => element("th", { scope: "col" }, text));
+  const heads = ["Commit", "Fleet’s Ready condition", "Signalman"].map((text) => element("th", { scope: "col" }, text));
   return [element("table", { class: "words" }, element("thead", {}, element("tr", {}, ...heads)), element("tbody", {}, ...rows))];
 }
 
@@ -15,7 +15,7 @@ function word({ commit, subject, naive, signalman }: WordView, clusterCount: num
     {},
     element("th", { scope: "row" }, sha(commit), element("span", { class: "subject" }, subject)),
     naiveCell(naive, clusterCount),
-    signalman === null ? element("td", { class: "note" }, "has not said how it ended") : signalmanCell(signalman, clusterCount),
+    signalman === null ? element("td", { class: "note" }, "no outcome yet") : signalmanCell(signalman, clusterCount),
   );
 }
 
@@ -23,8 +23,8 @@ function naiveCell({ atMs, held, isBorneOut: isTrue }: SaidView, clusterCount: n
   return element(
     "td",
     { class: isTrue ? "right" : "wrong", "data-label": "Ready" },
-    element("strong", {}, isTrue ? "deployed: right" : "deployed: wrong"),
-    element("span", { class: "note" }, `${time(atMs)}: ran on ${held} of ${clusterCount}`),
+    element("strong", {}, isTrue ? "Ready (correct)" : "Ready (too early)"),
+    element("span", { class: "note" }, `${time(atMs)}: running on ${held} of ${clusterCount} clusters`),
   );
 }
 
@@ -34,13 +34,17 @@ function signalmanCell({ atMs, held, isBorneOut, state, description }: SaidView 
     "td",
     { class: isTrue ? "right" : "wrong", "data-label": "Signalman" },
     element("strong", {}, mark(state), ` ${description}`),
-    element("span", { class: "note" }, state === "success" ? `${time(atMs)}: ran on ${held} of ${clusterCount}` : time(atMs)),
+    element(
+      "span",
+      { class: "note" },
+      state === "success" ? `${time(atMs)}: running on ${held} of ${clusterCount} clusters` : time(atMs),
+    ),
   );
 }
 
 /** Draws the received webhooks, newest first. Each body can be unfolded. */
 export function webhooks({ webhooks }: DemoView): readonly HTMLElement[] {
-  if (webhooks.length === 0) return [element("p", { class: "empty" }, "Nothing has arrived yet.")];
+  if (webhooks.length === 0) return [element("p", { class: "empty" }, "No webhooks received yet.")];
   return [element("ol", { class: "webhooks" }, ...webhooks.map(webhook))];
 }
 
@@ -77,6 +81,6 @@ function pretty(body: string): string {
 export function explanation({ world: { explanation } }: DemoView): readonly HTMLElement[] {
   return [
     element("p", { class: "command" }, "$ signalman explain fleet-default/shop"),
-    element("pre", { class: "terminal", tabindex: "0", "aria-label": "What signalman explain prints" }, explanation || "…"),
+    element("pre", { class: "terminal", tabindex: "0", "aria-label": "Output of signalman explain" }, explanation || "…"),
   ];
 }

@@ -78,7 +78,7 @@ export async function startStage(options: StageOptions): Promise<Stage> {
 /** The board starts before the first rollout, so its warning of an empty history is not printed. */
 function startDemoBoard(kubeconfig: string): Promise<Board> {
   const read = readSettings("board", { args: [`--kubeconfig=${kubeconfig}`, "--all-namespaces", "--port=0"], env: {} });
-  if (read.kind !== "settings") throw new Error("the board refuses the demo's flags");
+  if (read.kind !== "settings") throw new Error("the board rejected the demo's flags");
   return startBoard(read.settings, () => {});
 }
 

@@ -79,7 +79,7 @@ describe("the first screen, on a phone and on a desktop", () => {
     await play(story.slice(1, 2));
     await firstScreenShows(/^Merged as \w{7} .*fleet\/fleet-default\/shop — \w/, /web 2.4.0 are deployed/);
     expect(await page.locator("#pull .mark.pending").count()).toBe(1);
-    await shows(page.locator("#clusters"), /berlin staging healthy .*web 2.4.1 lisbon production waits for web .*web 2.4.0/);
+    await shows(page.locator("#clusters"), /berlin staging healthy .*web 2.4.1 lisbon production web not up to date .*web 2.4.0/);
   });
 
   test("then shows it in production", async () => {
@@ -117,7 +117,7 @@ describe("the first screen, on a phone and on a desktop", () => {
     const drawn = await page.locator("#chat .text").allTextContents();
     expect(drawn).toEqual(got.slice(-drawn.length));
     const elements = await page.locator("#chat .text :not(span)").allTextContents();
-    expect(new Set(elements)).toEqual(new Set(["See it on the board"]));
+    expect(new Set(elements)).toEqual(new Set(["View on the board"]));
   });
 });
 
@@ -133,29 +133,26 @@ describe("the page does not contradict itself:", () => {
     await play(sickAppSteps.slice(0, 2));
     await shows(page.locator(".showcase"), /Greet visitors.*All checks have passed/);
     expect(await page.locator(".showcase .mark:not(.success)").count()).toBe(0);
-    await shows(page.locator("#clusters"), /berlin staging waits for search/);
+    await shows(page.locator("#clusters"), /berlin staging search not up to date/);
   });
 
-  test("an unhealthy cluster is red, and its switch is not green", async () => {
+  test("an unhealthy cluster is red", async () => {
     await play(sickAppSteps.slice(2, 3));
     const card = page.locator("#clusters li", { hasText: "tokyo" });
     await shows(card, "unhealthy");
     // The page replaces its elements at each update, and one that was replaced has no colour. So all are read in one step.
     const colours = await page.evaluate(() => {
-      const styleOf = (selector: string, text = "", part?: string) => {
+      const styleOf = (selector: string, text = "") => {
         const found = [...document.querySelectorAll(selector)].find((it) => it.textContent.includes(text));
-        return getComputedStyle(found!, part);
+        return getComputedStyle(found!);
       };
       return {
         card: styleOf("#clusters li", "tokyo").borderTopColor,
-        dot: styleOf("[role=switch]", "tokyo", "::before").backgroundColor,
         failure: styleOf(".mark.failure").color,
-        success: styleOf(".mark.success").color,
       };
     });
     expect(Object.values(colours)).not.toContain("");
     expect(colours.card).toBe(colours.failure);
-    expect(colours.dot).not.toBe(colours.success);
   });
 });
 

@@ -211,7 +211,7 @@ test("a blocked GitRepo stands above its healthy apps, with the cause and the ch
   expect(await textsOf(".apps > :first-child p")).toEqual([
     expect.stringMatching(/^Fleet cannot apply commits of fleet-default\/house, because of cache for \d/),
     expect.stringMatching(/error code: 503$/),
-    "Fleet does not try again by itself. Force Update or any commit does.",
+    "Fleet does not retry automatically. To retry, use Force Update or push a commit.",
     "Waiting: #2 Cart: <b>bold</b> prices by author2",
   ]);
   expect([await textsOf("#caveats"), await page.evaluate(findPoorContrast)]).toEqual([[], []]);

@@ -48,7 +48,7 @@ async function press(name: string): Promise<void> {
 }
 
 async function flip(name: string): Promise<void> {
-  await acted(page.getByRole("switch", { name }));
+  await acted(page.getByRole("button", { name: new RegExp(`${name} (?:offline|online)$`) }));
 }
 
 /** Clicks, and waits until the action is finished. */
@@ -100,16 +100,16 @@ describe("the page of demo, in a browser", () => {
   });
 
   test("each naive report is shown with the real cluster count and Signalman's report", async () => {
-    await shows("#words td.wrong", /deployed: wrong.*ran on 0 of 3/);
-    await shows("#true", /^True2 of 2 reports of “deployed” were true.*Fleet’s own Ready came too early [12] of 2/);
+    await shows("#words td.wrong", /Ready \(too early\).*running on 0 of 3/);
+    await shows("#true", /^Accurate2 of 2 reports of “deployed” were correct.*Fleet reported Ready too early [12] of 2/);
     expect(await page.locator("#words td.wrong[data-label=Signalman]").count()).toBe(0);
   });
 
-  test("`Break a bundle` shows a failure on all clusters; the same button fixes it", async () => {
-    await press("Break a bundle");
+  test("`Push a broken commit` shows a failure on all clusters; the same button fixes it", async () => {
+    await press("Push a broken commit");
     await shows("#git li.head", /failed/);
     expect(status()).toMatch(/^failure: A change to web failed in .*no matches for kind/);
-    await press("Fix the bundle");
+    await press("Push a fix");
     await headIsDeployed();
   });
 
@@ -131,26 +131,26 @@ describe("the page of demo, in a browser", () => {
     stage.world.act((fleet) => fleet.setWhole(edited, false));
     await openBoard();
     await page.getByRole("link", { name: "How to let Fleet ignore these fields" }).click();
-    await shows("#remedies", /not suit a person's edit.*fleet.yaml of shop-cart:.*comparePatches:.*- \/data\//s);
+    await shows("#remedies", /edited them manually.*fleet.yaml of shop-cart:.*comparePatches:.*- \/data\//s);
     stage.world.act((fleet) => fleet.setWhole(edited, true));
     await page.goto(stage.page?.url ?? "");
     await headIsDeployed();
   });
 
-  test("`Roll back` pins the GitRepo to an older commit; `Follow main again` takes the pin away", async () => {
+  test("`Roll back one commit` pins the GitRepo to an older commit; `Undo the rollback` takes the pin away", async () => {
     await press("Merge a pull request");
     await headIsDeployed();
-    await press("Roll back");
+    await press("Roll back one commit");
     await shows("#clusters", "pinned to");
     await shows("#webhooks", "GitRepoRolledBack");
     await expect.poll(() => status()).toMatch(/^failure: Rolled back to/);
-    await press("Follow main again");
+    await press("Undo the rollback");
     await headIsDeployed();
   });
 
-  test("`Force-push` takes the last commit off the branch, and the new one is deployed", async () => {
+  test("`Force-push to main` takes the last commit off the branch, and the new one is deployed", async () => {
     const before = head();
-    await press("Force-push");
+    await press("Force-push to main");
     await shows("#git .gone", before.slice(0, 7));
     expect(head()).not.toBe(before);
     await headIsDeployed();
@@ -174,9 +174,9 @@ describe("the page of demo, in a browser", () => {
     const older = head();
     await expect.poll(() => status(older)).toMatch(/^pending/);
     await press("Merge a pull request");
-    await shows("#order", `A newer commit overtook ${older.slice(0, 7)}`);
+    await shows("#order", `A newer commit replaced ${older.slice(0, 7)}`);
     await flip("tokyo");
-    await expect.poll(() => status(older)).toMatch(/^success: Replaced by #\d+; .*web .*deployed to staging and production$/);
+    await expect.poll(() => status(older)).toMatch(/^success: Overwritten by #\d+; .*web .*deployed to staging and production$/);
   });
 
   test("while GitHub is offline, pushes fail and the page says so; afterwards everything continues", async () => {
@@ -184,7 +184,7 @@ describe("the page of demo, in a browser", () => {
     await expect.poll(() => stage.world.gitHub.outage).toBe("refused");
     const before = head();
     await press("Merge a pull request");
-    await shows("#answer", "GitHub is offline: nobody can push.");
+    await shows("#answer", "Cannot push while GitHub is offline.");
     expect(head()).toBe(before);
     await flip("GitHub");
     await expect.poll(() => stage.world.gitHub.outage).toBe("up");
@@ -192,17 +192,18 @@ describe("the page of demo, in a browser", () => {
 
   test("a message that the receiver turned away survives `Crash Signalman`, a kill -9, and arrives once", async () => {
     await flip("receiver");
-    await shows("[data-act=receiver][aria-checked=false]", "receiver");
+    await shows("[data-act=receiver].offline", "Bring the webhook receiver online");
     await press("Merge a pull request");
     await shows("#webhooks li:first-child .answer-code.refused", "503");
-    await shows("#lost", "Waiting for the receiver");
+    await shows("#lost", "queued until the receiver is back online");
+    await shows("#lost .figure.bad", "webhooks were delivered exactly once");
     const { pid } = stage.product;
     await press("Crash Signalman");
     await expect.poll(() => stage.product.crashes.at(-1)?.upMs ?? null).not.toBeNull();
     expect(() => process.kill(pid, 0)).toThrow("ESRCH");
     expect(stage.product.pid).not.toBe(pid);
     await flip("receiver");
-    await shows("#lost", new RegExp(`Process ${pid} killed.*Came at`));
+    await shows("#lost", new RegExp(`Process ${pid} killed.*Delivered at`));
     const ids = stage.world.receiver.accepted().map(({ headers }) => headers["webhook-id"]);
     expect(new Set(ids).size).toBe(ids.length);
   });
@@ -253,21 +254,21 @@ describe("accessibility of the demo's page", () => {
   test("the keyboard reaches every button in the order of the page, and shows where it is", async () => {
     await page.setViewportSize({ width: 1_280, height: 900 });
     // The comment and the chat link to the board, as often as they have messages.
-    const boardLinks = new Set(["fleet-default/shop", "See it on the board"]);
+    const boardLinks = new Set(["fleet-default/shop", "View on the board"]);
     const stops = (await tabThrough(page, 20)).filter(({ name }) => !boardLinks.has(name)).slice(0, 13);
     expect(stops.map(({ name }) => name)).toEqual([
-      "To the buttons",
+      "Skip to controls",
       "Open the board",
       "Messages in Slack",
       "Merge a pull request",
-      "Break a bundle",
-      "Roll back",
-      "Force-push",
-      "berlin",
-      "lisbon",
-      "tokyo",
-      "GitHub",
-      "receiver",
+      "Push a broken commit",
+      "Roll back one commit",
+      "Force-push to main",
+      "Take berlin offline",
+      "Take lisbon offline",
+      "Take tokyo offline",
+      "Take GitHub offline",
+      "Take the webhook receiver offline",
       "Crash Signalman",
     ]);
     expect(stops.filter(({ outline }) => outline !== "solid")).toEqual([]);
