@@ -35,7 +35,7 @@ export async function falseDeployedTable(): Promise<string> {
     return `| ${name} | ${counts.join(" | ")} |`;
   };
   return [
-    `| who says "deployed" | wrong, of ${recordings.length} | wrong after a wait of ${timingDefaults.settleMs / 1_000} s |`,
+    `| Source | False reports in ${recordings.length} recordings | With a ${timingDefaults.settleMs / 1_000} s delay |`,
     "|---|--:|--:|",
     row("Fleet's `Ready`", ({ shown, truth }, holdMs) =>
       announced(shown, holdMs).some((it) => !truth.isDeployed(it.commit, it.ms)),
