@@ -16,7 +16,7 @@ export const blame: Checker<SimulatedWorld> = (world) => {
   if (world.hurtMs !== -Infinity) return [];
   return world.ledger.of("status").flatMap(({ ms, sha, context, state, description }): Violation[] => {
     if (state !== "failure" || isOfGroup(context) || !/ clusters? failed|^[^:;]+ failed (?:on|in) /.test(description)) return [];
-    if (differs.test(description) || description.startsWith("Held up by ")) return [];
+    if (differs.test(description) || description.startsWith("Blocked by ")) return [];
     const repository = repositoryWith(world.find(gitRepoOf(context)), sha);
     // A status on a pull request's head is about the merge commit.
     const isHead = [...repository.commits.values()].some((it) => it.pullRequest?.headSha === sha);

@@ -62,10 +62,10 @@ const words: readonly { readonly pattern: RegExp; readonly isSo: (pair: Pair) =>
   { pattern: /^Rollout failed; replaced by (\w+)/, isSo: isContained },
   { pattern: /^Rolled back to (\w+) /, isSo: (pair) => !isContained(pair) },
   {
-    pattern: /^Not deployed: Fleet went back to (\w+),/,
+    pattern: /^Not deployed: Fleet rolled back to (\w+),/,
     isSo: (pair) => (contains(pair) && !isContained(pair)) || pair.hasReturned(),
   },
-  { pattern: /^Not deployed: history was rewritten, now (\w+)/, isSo: (pair) => isDiverged(pair) && pair.haveSameRef() },
+  { pattern: /^Not deployed: history was rewritten to (\w+)/, isSo: (pair) => isDiverged(pair) && pair.haveSameRef() },
   { pattern: /^Not deployed: Fleet switched to (\w+),/, isSo: isDiverged },
 ];
 

@@ -11,23 +11,23 @@ export interface TableRow {
 
 /** What the verb of a first line says of every row, if no table has their states. */
 const states: Readonly<Record<string, string>> = {
-  "not yet deployed": "Waiting",
+  "waiting to deploy": "Waiting",
   deployed: "Deployed",
   failed: "Failed",
   "been failing": "Failing",
-  "on the way": "In progress",
+  deploying: "Deploying",
   "no changes": "No changes",
-  "held up": "Held up",
+  blocked: "Blocked",
   "not confirmed": "Not confirmed",
   reverted: "Reverted",
-  replaced: "Replaced",
+  overwritten: "Overwritten",
   "rolled back": "Rolled back",
   removed: "Removed",
   "changed outside git": "Changed outside git",
-  crashes: "Crashes",
+  crashing: "Crashing",
   "cannot pull its image": "Cannot pull its image",
   "cannot start": "Cannot start",
-  "runs out of memory": "Runs out of memory",
+  "out of memory": "Out of memory",
   "cannot be scheduled": "Cannot be scheduled",
 };
 const withVerb = new RegExp(`^[^:]*? (${Object.keys(states).join("|")})\\b(.*)`);

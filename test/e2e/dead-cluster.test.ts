@@ -42,8 +42,8 @@ test("the chat and the pager hear of a cluster that stops checking in, and of it
       .map(({ body }) => JSON.parse(body) as { text?: string; event_action?: string })
       .map((it) => it.event_action ?? it.text?.split(" · ")[0] ?? "")
       .toSorted();
-  const silent = "❌ Cluster south (prod) has stopped checking in";
+  const silent = "❌ Cluster south (prod) is offline";
   await expect.poll(heard, { timeout: waitMs }).toEqual(["trigger", silent]);
   await checkIn();
-  await expect.poll(heard).toEqual(["resolve", "trigger", "▶️ Cluster south (prod) checks in again", silent]);
+  await expect.poll(heard).toEqual(["resolve", "trigger", "▶️ Cluster south (prod) is back online", silent]);
 });

@@ -27,7 +27,7 @@ describe("a HelmOp as the core sees it", () => {
       ["https://charts.example.com shop", "1.x", "1.9.0"],
     ],
     ["without a version: the newest", { repo: oci }, { version: "2.0.0" }, [oci, "*", "2.0.0"]],
-    ["whose new version Fleet has not taken up", { repo: oci, version: "1.3.0" }, { version: "1.2.3" }, [oci, "1.3.0", "1.2.3"]],
+    ["whose new version Fleet has not picked up", { repo: oci, version: "1.3.0" }, { version: "1.2.3" }, [oci, "1.3.0", "1.2.3"]],
     ["as a tarball, at another address with each version", { chart: tarball }, {}, ["shop", "1.2.3", "1.2.3"]],
     ["as a tarball without a version", { chart: "https://x.example/shop.tgz" }, {}, ["shop", "shop", "shop"]],
     [
@@ -63,9 +63,7 @@ describe("a HelmOp as the core sees it", () => {
 
   test("without any version, the reason is given", () => {
     expect(helmOp({ repo: oci }, { conditions: [refusal] }).gitPolling?.message).toBe(refusal.message);
-    expect(helmOp({ repo: oci }).gitPolling?.message).toMatch(
-      /^Fleet has found no version of the chart\. Set spec\.helm\.version/,
-    );
+    expect(helmOp({ repo: oci }).gitPolling?.message).toMatch(/^Fleet found no version of the chart\. Set spec\.helm\.version/);
   });
 
   test("its objects are distinguished from those of a GitRepo with the same name", () => {

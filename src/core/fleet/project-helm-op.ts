@@ -69,6 +69,6 @@ function isPolled({ isTarball, isExact, version }: Chart, spec: RawObject): bool
 }
 
 function missingVersion(accepted: ConditionRecord | null, source: ErrorSource): ConditionRecord {
-  const advice = "Fleet has found no version of the chart. Set spec.helm.version, or see the HelmOp's status";
+  const advice = "Fleet found no version of the chart. Set spec.helm.version, or see the HelmOp's status";
   return { status: "False", reason: "NoVersion", message: accepted?.message || readError(advice, source) };
 }

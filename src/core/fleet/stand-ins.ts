@@ -20,9 +20,9 @@ export type KeptDeployment = Pick<
   "uid" | "namespace" | "clusterNamespace" | "clusterName" | "deploymentId" | "variant" | "chartVersion" | "keepsResources"
 >;
 
-const remedy = "Force Update or any commit brings it back";
+const remedy = "To restore it, use Force Update or push a commit";
 const texts = {
-  uninstalled: `its Bundle was deleted, although git still has it. ${remedy}` as ErrorText,
+  uninstalled: `its Bundle was deleted, although it is still in git. ${remedy}` as ErrorText,
   kept: `its Bundle was deleted, and Fleet no longer manages its resources. ${remedy}` as ErrorText,
 };
 

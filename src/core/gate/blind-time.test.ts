@@ -51,8 +51,8 @@ test.each<[string, RegExp, ...Look[]]>([
   ["it has passed, and a window closes", /^Healthy for/, [0], [60], [70, closed], [9_000, closed]],
   ["it has passed, and a window opens again", /^Healthy for/, [0], [60], [70, closed], [9_000], [9_001]],
   ["the agent has not had the time to report", /^Passes /, [0], [59, closed], [200], [205]],
-  ["the agent finds a fault of unknown age", /^Time restarted/, [0], [60], [70, closed], [200], illAt(202)],
-  ["that fault is heard of together with the window", /^Time restarted/, [0], [60], [70, closed], illAt(200)],
+  ["the agent finds a fault of unknown age", /^Soak timer restarted/, [0], [60], [70, closed], [200], illAt(202)],
+  ["that fault is heard of together with the window", /^Soak timer restarted/, [0], [60], [70, closed], illAt(200)],
   ["a dip begins well inside the next window", /^Healthy for/, [0], [60], [70, closed], [200], [215], illAt(220)],
 ])("a gate's status if %s", (_name, expected, ...looks) => {
   expect(statusAfter(...looks)).toMatch(expected);

@@ -9,8 +9,8 @@ import { passedText } from "../released/status-words.ts";
 import { verdictWords } from "../message/sentences/verdict-words.ts";
 
 const blindTexts = {
-  paused: "No time counts while Fleet's agent does not look, in a pause",
-  offSchedule: "No time counts while Fleet's agent does not look, outside a schedule",
+  paused: "Soak timer stopped: Fleet does not monitor paused bundles",
+  offSchedule: "Soak timer stopped: Fleet does not monitor clusters outside their schedule",
 } as const;
 
 /**
@@ -32,7 +32,7 @@ export function currentStatus(gate: Gate, check: GateCheck): CommitState {
   if (rollout.phase === "failed" && gate.deployedCommit === "") return commitState("failure", failureSentence(rollout));
   if (observation.silentNames.length > 0)
     return commitState("pending", {
-      opening: "No time counts while a cluster does not check in",
+      opening: "Soak timer stopped: a cluster is not checking in",
       names: observation.silentNames,
     });
   if (observation.blind !== undefined)
@@ -47,7 +47,7 @@ export function currentStatus(gate: Gate, check: GateCheck): CommitState {
       ? `Passes when ${clusters} have stayed healthy for ${duration} and have checked in`
       : `Passes by ${minuteAfter(announcedMs + announcedSlackMs + observation.checkinMaxMs)} if ${clusters} stay healthy (${duration})`;
   if (own === undefined) return commitState("pending", { opening });
-  const remedy = own.wasDip && unreadyGraceMsOf(rule) === 0 ? "; any unready Pod does that without unreadyGrace" : "";
+  const remedy = own.wasDip && unreadyGraceMsOf(rule) === 0 ? " by an unready Pod; see unreadyGrace" : "";
   return commitState("pending", { opening: `${opening}. Restarted ${own.count === 1 ? "once" : `${own.count} times`}${remedy}` });
 }
 
@@ -69,6 +69,6 @@ export function replacedStatus(sha: string, { passed }: Gate, { rollout }: GateC
     sha,
     over,
     result: "leftBehind",
-    ...commitState("error", { opening: `${verdictWords.replaced.label} by ${current} before it passed` }),
+    ...commitState("error", { opening: `Replaced by ${current} before it passed` }),
   };
 }

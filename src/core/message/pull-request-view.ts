@@ -37,8 +37,8 @@ export function resultOfState(
 /** The status of a change that the landings or apps in `by` hold up, or else a failed Job. */
 export function heldUpSentence({ by, jobError, isStalled }: Pick<EntryState, "by" | "jobError" | "isStalled">): Sentence {
   const { label } = verdictWords.heldUp;
-  if (isStalled === true) return { opening: `${label}, because ${stalledText}` };
-  if (by === undefined) return { opening: `${label}, because Fleet cannot apply commits`, cause: causeIn(jobError) };
+  if (isStalled === true) return { opening: `${label} because ${stalledText}` };
+  if (by === undefined) return { opening: `${label} because Fleet cannot apply commits`, cause: causeIn(jobError) };
   const why = jobError === undefined ? "failed in the same rollout" : "Fleet cannot apply";
   return { opening: `${label} by ${namesText(by)}, which ${why}`, cause: causeIn(jobError) };
 }

@@ -196,7 +196,7 @@ function sampleRollout(event: Exclude<EventType, AppEvent>, bundle: string): Mes
     case "GitRepoCaughtUp":
       return rollout;
     case "GitRepoBehind": {
-      const message = "it stays on 1d0c3e2; check Fleet's webhook and its gitjob controller";
+      const message = "it is still on 1d0c3e2; check Fleet's webhook and its gitjob controller";
       return { ...rollout, phase: "failed", failure: { kind: "repository", message, clusters: [] } };
     }
     case "GitRepoUnreadable": {

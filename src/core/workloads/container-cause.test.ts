@@ -22,7 +22,7 @@ test.each([
   [runc(`exec: "${marker} OOM-killed": no such file or directory`), "configuration | web: its command cannot be started"],
   [`executable file \`${marker}\` not found in $PATH`, "configuration | web: its command cannot be started"],
   [runc(`error mounting "/a" to rootfs at "/${marker}": not a directory`), "configuration | web: a volume cannot be mounted"],
-  ["context deadline exceeded", "slow | web: waits for its node to start it"],
+  ["context deadline exceeded", "slow | web: waiting for its node to start it"],
 ])("each runtime's way to report it gives the same cause: %s", (message, cause) => {
   for (const app of [
     waitingFor("CreateContainerError", message),
@@ -56,7 +56,7 @@ test("a sidecar that crashes by itself is blamed", () => {
 });
 
 test.each([
-  ["has exited once", { app: ended(1) }, "slow | web: has exited once, with exit code 1"],
+  ["has exited once", { app: ended(1) }, "slow | web: exited once with exit code 1"],
   ["was evicted", { app: ended(137), status: { phase: "Failed", reason: "Evicted" } }, "slow | web: its Pod was evicted"],
   ["was lost in a reboot", { app: looping({ reason: "Unknown", exitCode: 255 }) }, undefined],
   [

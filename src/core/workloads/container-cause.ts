@@ -63,7 +63,7 @@ function waiting(container: Container, phrasing: Phrasing): Finding | undefined 
   const message = rawMessage(fieldOf(status, "state.waiting.message"));
   if (reason.startsWith("CreateContainer")) return startFinding({ spec, step: "created", message }, phrasing);
   if (reason === "RunContainerError") return startFinding({ spec, step: "started", message }, phrasing);
-  if (reason === "PostStartHookError") return { kind: "configuration", text: `${phrasing.subject}: its postStart hook fails` };
+  if (reason === "PostStartHookError") return { kind: "configuration", text: `${phrasing.subject}: its postStart hook failed` };
   return pullFinding({ image: imageIn(message, container), reason, message }, phrasing);
 }
 
@@ -82,7 +82,7 @@ function exited(container: Container, phrasing: Phrasing): Finding | undefined {
   const [restarts, exitCode] = [numberOf(status["restartCount"]), numberOf(fieldOf(ended, "exitCode"))];
   const ranMs = timeMsOf(fieldOf(ended, "finishedAt")) - timeMsOf(fieldOf(ended, "startedAt"));
   const loop = restarts > 0 && ranMs < limits.steadyMaxMs && ({ isCrashLoop: true } as const);
-  if (reason === "OOMKilled") return { ...memoryFinding("killed for memory", spec, phrasing), ...loop };
+  if (reason === "OOMKilled") return { ...memoryFinding("OOMKilled", spec, phrasing), ...loop };
   if (reason === "StartError" || reason === "ContainerCannotRun")
     return startFinding({ spec, step: "started", message: rawMessage(message) }, phrasing);
   // The node has lost the container, as in a reboot, and made up the exit code.
@@ -91,7 +91,7 @@ function exited(container: Container, phrasing: Phrasing): Finding | undefined {
   const { subject } = phrasing;
   // Many apps exit once, because they start before their database.
   if (restarts === 0 && restartsContainers(pod))
-    return { kind: "slow", text: `${subject}: has exited once, with exit code ${exitCode}` };
+    return { kind: "slow", text: `${subject}: exited once with exit code ${exitCode}` };
   return { kind: "crash", text: crashText(subject, exitCode, restarts), ...loop };
 }
 

@@ -58,10 +58,10 @@ function findingsOf(pod: unknown, phrasing: Phrasing): readonly Finding[] {
   const [stopped, scheduled] = [stoppedBy(pod), conditionOf(pod, "PodScheduled")];
   const slow = (words: string): Finding[] => [{ kind: "slow", text: `${phrasing.subject}: ${words}` }];
   if (stopped !== undefined) return slow(stopped);
-  if (scheduled["reason"] === "SchedulingGated") return slow("waits for its schedulingGates");
+  if (scheduled["reason"] === "SchedulingGated") return slow("waiting for its schedulingGates");
   if (scheduled["reason"] === "Unschedulable")
     return fieldOf(pod, "status.nominatedNodeName")
-      ? slow("waits for other Pods to make room")
+      ? slow("waiting for other Pods to be preempted")
       : [schedulingFinding(rawMessage(scheduled["message"]), phrasing)];
   const ofContainers = containerFindings(pod, phrasing);
   return ofContainers.length === 0 && conditionOf(pod, "PodReadyToStartContainers")["status"] === "False"
@@ -77,8 +77,10 @@ function stoppedBy(pod: unknown): string | undefined {
   const reason = nameOf(fieldOf(pod, "status.reason"));
   if (fieldOf(pod, "status.phase") !== "Failed") return undefined;
   if (reason === "Evicted") return "its Pod was evicted";
-  if (reason === "DeadlineExceeded") return "stopped at its activeDeadlineSeconds";
-  return reason !== "" || conditionOf(pod, "DisruptionTarget")["status"] === "True" ? "the cluster stopped its Pod" : undefined;
+  if (reason === "DeadlineExceeded") return "exceeded its activeDeadlineSeconds";
+  return reason !== "" || conditionOf(pod, "DisruptionTarget")["status"] === "True"
+    ? "its Pod was terminated by the cluster"
+    : undefined;
 }
 
 /**

@@ -52,7 +52,7 @@ test.each([
     containerd("failed to extract layer sha256:12ab: write /var/lib/x: no space left on device: unknown"),
   ],
   [
-    "the registry lacks a part of it",
+    "a layer is missing from the registry",
     containerd("could not fetch content descriptor sha256:12ab (application/x.tar) from remote: not found"),
   ],
   ["", `[${containerd("failed to copy: context canceled")}, ${refused}]`],
@@ -65,7 +65,11 @@ test.each([
 });
 
 test.each([
-  ["ImageInspectError", "short name mode is enforcing, but image name shop returns ambiguous list", "its name needs a registry"],
+  [
+    "ImageInspectError",
+    "short name mode is enforcing, but image name shop returns ambiguous list",
+    "its name must include a registry",
+  ],
   ["ImageInspectError", "dial unix /run/crio.sock: connect: connection refused", "the node cannot inspect it"],
   ["InvalidImageName", "invalid reference format", "its name is not valid"],
   ["ErrImageNeverPull", "", "imagePullPolicy is Never"],

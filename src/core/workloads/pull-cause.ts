@@ -31,13 +31,13 @@ const pullErrors: readonly Wording[] = [
   ],
   [/cannot be used on this platform/, "not built for the node's platform"],
   [/schema ?1\b|manifest version 2, schema 1|no longer supported since containerd/i, "its format is too old"],
-  [/short[- ]name/, "its name needs a registry"],
-  [/could not fetch content descriptor .{0,200}not found|blob unknown|unknown blob/, "the registry lacks a part of it"],
+  [/short[- ]name/, "its name must include a registry"],
+  [/could not fetch content descriptor .{0,200}not found|blob unknown|unknown blob/, "a layer is missing from the registry"],
   [new RegExp(`^(?![^]*(?:${refusal.source}|${otherAbsence.source}))[^]*(?:${absence.source})`, "i"), "not found"],
   [/412 Precondition Failed|due to configured policy/, "the registry's policy forbids it"],
   [/toomanyrequests|too many requests|quota (?:has been )?exceeded/i, "rate limit"],
   // The kubelet itself spaces the pulls of Pods that start together, and a later try passes.
-  [/pull QPS exceeded/, "the node's own rate limit", "slow"],
+  [/pull QPS exceeded/, "the kubelet's pull rate limit", "slow"],
   [/x509:/, "the registry's certificate is not trusted"],
   [/HTTP response to HTTPS client|does not look like a TLS handshake/, "the registry does not use HTTPS"],
   // A bare "Forbidden" after a request is the answer of a proxy.

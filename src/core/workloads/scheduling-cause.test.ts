@@ -16,8 +16,8 @@ const controlPlanes = [
 test.each([
   ["6 node(s) had volume node affinity conflict", "no node can reach its volume"],
   ["6 node(s) didn't match PersistentVolume's node affinity", "no node can reach its volume"],
-  ["2 Insufficient cpu, 4 node(s) had no available volume zone", "no node with room can reach its volume"],
-  ["6 node(s) didn't find available persistent volumes to bind", "no node has a volume for its claim"],
+  ["2 Insufficient cpu, 4 node(s) had no available volume zone", "no node with capacity can reach its volume"],
+  ["6 node(s) didn't find available persistent volumes to bind", "no node has a volume for its PersistentVolumeClaim"],
   ["6 node(s) exceed max volume count", "no node can attach another volume"],
   ["6 node(s) didn't match pod anti-affinity rules", "no node meets the Pods' affinity or anti-affinity"],
   ["6 node(s) didn't match pod topology spread constraints (missing required label)", "no node fits its topology spread"],
@@ -25,7 +25,7 @@ test.each([
   ["1 Insufficient cpu, 5 node(s) didn't match Pod's node affinity/selector", "no node has enough CPU"],
   ["2 Insufficient memory, 4 Insufficient cpu", "no node has enough CPU and memory"],
   ["6 Insufficient nvidia.com/gpu", "no node has enough GPUs"],
-  ["1 Insufficient cpu, 5 Too many pods", "no node has room for it"],
+  ["1 Insufficient cpu, 5 Too many pods", "no node has capacity for it"],
   [
     "1 node(s) didn't have free ports for the requested pod ports, 5 node(s) didn't satisfy plugin(s) [NodeAffinity]",
     "no node has its hostPort free",

@@ -9,11 +9,11 @@ const youngNode = /had (?:untolerated )?taint \{[^}:]{0,253}(?:not-ready|uniniti
 
 /** What stops a Pod before the scheduler looks at any node. */
 const beforeNodes: readonly Wording[] = [
-  [/unbound (?:immediate )?PersistentVolumeClaims|waiting for ephemeral volume controller/, "waits for a volume", "slow"],
+  [/unbound (?:immediate )?PersistentVolumeClaims|waiting for ephemeral volume controller/, "waiting for a volume", "slow"],
   [/persistentvolumeclaim "\S+" not found/, "its PersistentVolumeClaim is missing"],
   [/persistentvolumeclaim "\S+" is being deleted/, "its PersistentVolumeClaim is being deleted"],
   [/bound to non-existent (?:pv|persistentvolume)|persistentvolume "\S+" not found/, "its PersistentVolume is missing"],
-  [/no nodes available to schedule pods/, "waits for a node", "slow"],
+  [/no nodes available to schedule pods/, "waiting for a node", "slow"],
 ];
 
 /**
@@ -25,16 +25,16 @@ const filters: readonly Wording[] = [
   [/pod (?:anti-)?affinity|pods anti-affinity/, "meets the Pods' affinity or anti-affinity"],
   [/topology spread/, "fits its topology spread"],
   [/volume node affinity conflict|PersistentVolume's node affinity|no available volume zone/, "can reach its volume"],
-  [/available persistent volumes to bind/, "has a volume for its claim"],
+  [/available persistent volumes to bind/, "has a volume for its PersistentVolumeClaim"],
   [/enough free storage/, "has enough storage for its volume"],
   [/max volume count/, "can attach another volume"],
-  [/ReadWriteOncePod|no available disk/, "can use its volume, which another Pod has"],
-  [lackOfRoom, "has room for it"],
+  [/ReadWriteOncePod|no available disk/, "can use its volume, which another Pod is using"],
+  [lackOfRoom, "has capacity for it"],
   [/free ports/, "has its hostPort free"],
   [/Pod's node affinity|match node selector/, "matches its selector or affinity"],
-  [youngNode, "is ready for it yet, as a taint shows", "slow"],
+  [youngNode, "is ready yet, according to its taints", "slow"],
   [taint, "has only taints that it tolerates"],
-  [cordon, "takes new Pods: they are cordoned"],
+  [cordon, "is schedulable: they are cordoned"],
   // A Pod that is meant for one node, as a DaemonSet's is, rules out all others first.
   [/satisfy plugin\(s\) \[NodeAffinity\]|filtered out by the prefilter|match the requested/, "matches its selector or affinity"],
 ];
@@ -74,7 +74,7 @@ function closest(clauses: readonly string[]): Finding {
   // The control plane's taint is always there, so it must not hide that the other nodes are cordoned.
   if (pattern === taint && has(cordon)) return { kind, text: "each node is cordoned, or has a taint that it does not tolerate" };
   // The later filters did not run on a full node, so that node might pass them.
-  return { kind, text: `no node ${has(lackOfRoom) ? "with room " : ""}${words}` };
+  return { kind, text: `no node ${has(lackOfRoom) ? "with capacity " : ""}${words}` };
 }
 
 /**

@@ -17,8 +17,8 @@ const startErrors: readonly Wording[] = [
   [/unable to find user|no users found/, "its user is not in the image"],
   [/chdir to cwd/, "its working directory cannot be used"],
   // A busy node gives up on a container, and the kubelet tries again.
-  [/failed to sync \w+ cache|context (?:deadline exceeded|canceled)/, "waits for its node to start it", "slow"],
-  [/failed to reserve container name|name is reserved|is already in use by/, "waits for its node to start it", "slow"],
+  [/failed to sync \w+ cache|context (?:deadline exceeded|canceled)/, "waiting for its node to start it", "slow"],
+  [/failed to reserve container name|name is reserved|is already in use by/, "waiting for its node to start it", "slow"],
 ];
 
 /** Why a container could not be created or started. The message may quote its command or its environment, so it is never shown. */

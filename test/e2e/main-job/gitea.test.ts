@@ -225,7 +225,7 @@ test("the next process closes that issue on the recovery: one issue, closed once
   const { number } = (await issues())[0]!;
   await blog.git.commit({ "app/page.yaml": "fixed" });
   await blog.push();
-  await says(number, /blog has stopped failing on berlin and lisbon/, blog);
+  await says(number, /blog has recovered on berlin and lisbon/, blog);
   expect(await issues()).toMatchObject([{ number, state: "closed" }]);
   const timeline = await blog.call<{ type: string }[]>("GET", `/issues/${number}/timeline`);
   expect(timeline.map((it) => it.type)).toEqual(["close", "comment"]);

@@ -27,6 +27,6 @@ test.each(Object.keys(verdictWords) as VerdictKind[])("another label for %s chan
 test("a row with another label keeps its first line", () => {
   const texts = textsWith("underWay", "Rolling out");
   expect(texts).toContain("| ⏳ Rolling out |");
-  expect(texts).toContain("### ⏳ shop 2.4.1 is on the way to prod");
-  expect(texts.toLowerCase()).not.toContain("in progress");
+  expect(texts).toContain("### ⏳ shop 2.4.1 is deploying to prod");
+  expect(texts).not.toContain("⏳ Deploying");
 });

@@ -100,7 +100,7 @@ const trial = { title: "❌ web 2.4.0 → 2.4.1 failed", body: expect.stringCont
 
 test.each([
   ["AppFailed", "open", failed, { title: headline, body: failed }],
-  ["AppRecovered", "closed", expect.stringContaining("has stopped failing") as string, trial],
+  ["AppRecovered", "closed", expect.stringContaining("has recovered") as string, trial],
 ] as const)("an issue on Gitea or GitHub: after %s it is %s", async (event, state, body, opening) => {
   const issues = "https://gitea.example.com/api/v1/repos/acme/operations/issues";
   expect(await requestsOf("issue", event)).toEqual([

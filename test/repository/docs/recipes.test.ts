@@ -68,7 +68,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/discord.yaml AppRecovered
     POST ***?wait=true
-    {"content":"**✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters**\\nRaise the memory limit by ada · [open](<https://github.com/acme/shop/pull/12>)","allowed_mentions":{"parse":[]}}
+    {"content":"**✅ web 2.4.0 → 2.4.1 has recovered on 40 clusters**\\nRaise the memory limit by ada · [open](<https://github.com/acme/shop/pull/12>)","allowed_mentions":{"parse":[]}}
 
     docs/recipes/github-actions.yaml GitRepoFailed
      
@@ -100,7 +100,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/mattermost.yaml AppRecovered
     POST ***
-    {"username":"Fleet","text":"**✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters**\\n[Raise the memory limit](https://github.com/acme/shop/pull/12) by ada"}
+    {"username":"Fleet","text":"**✅ web 2.4.0 → 2.4.1 has recovered on 40 clusters**\\n[Raise the memory limit](https://github.com/acme/shop/pull/12) by ada"}
 
     docs/recipes/pagerduty.yaml AppFailed
     POST https://events.pagerduty.com/v2/enqueue
@@ -108,7 +108,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/pagerduty.yaml AppRecovered
     POST https://events.pagerduty.com/v2/enqueue
-    {"routing_key":"***","event_action":"resolve","dedup_key":"fleet/fleet-default/shop//shop-web","links":[{"href":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"}],"payload":{"summary":"fleet-default/shop: web 2.4.0 → 2.4.1 has stopped failing on 40 clusters","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f","apps":[{"name":"web","namespace":"shop","bundle":"shop-web"}],"changes":[{"title":"Raise the memory limit","url":"https://github.com/acme/shop/pull/12","byline":"by ada"}]}}}
+    {"routing_key":"***","event_action":"resolve","dedup_key":"fleet/fleet-default/shop//shop-web","links":[{"href":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"}],"payload":{"summary":"fleet-default/shop: web 2.4.0 → 2.4.1 has recovered on 40 clusters","severity":"error","source":"fleet-default/shop","custom_details":{"commit":"4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f","apps":[{"name":"web","namespace":"shop","bundle":"shop-web"}],"changes":[{"title":"Raise the memory limit","url":"https://github.com/acme/shop/pull/12","byline":"by ada"}]}}}
 
     docs/recipes/slack-api.yaml AppFailed
     POST https://slack.com/api/chat.postMessage
@@ -116,7 +116,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/slack-api.yaml AppRecovered
     POST https://slack.com/api/chat.postMessage
-    {"channel":"#deploys","text":"✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
+    {"channel":"#deploys","text":"✅ web 2.4.0 → 2.4.1 has recovered on 40 clusters · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"✅ web 2.4.0 → 2.4.1 has recovered on 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
 
     docs/recipes/slack.yaml AppFailed
     POST ***
@@ -124,7 +124,7 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/slack.yaml AppRecovered
     POST ***
-    {"text":"✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
+    {"text":"✅ web 2.4.0 → 2.4.1 has recovered on 40 clusters · Raise the memory limit by ada","mrkdwn":false,"unfurl_links":false,"blocks":[{"type":"rich_text","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"✅ web 2.4.0 → 2.4.1 has recovered on 40 clusters","style":{"bold":true}},{"type":"text","text":"\\n"},{"type":"link","url":"https://github.com/acme/shop/pull/12","text":"Raise the memory limit"},{"type":"text","text":" by ada"}]}]}]}
 
     docs/recipes/teams.yaml AppFailed
     POST ***
@@ -132,6 +132,6 @@ test("each recipe's messages for a failure and for the recovery", async () => {
 
     docs/recipes/teams.yaml AppRecovered
     POST ***
-    {"type":"message","summary":"✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters · Raise the memory limit by ada","attachments":[{"contentType":"application/vnd.microsoft.card.adaptive","content":{"type":"AdaptiveCard","version":"1.4","fallbackText":"✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters · Raise the memory limit by ada","body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","weight":"Bolder","text":"✅ web 2.4.0 → 2.4.1 has stopped failing on 40 clusters"}]},{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"Raise the memory limit","selectAction":{"type":"Action.OpenUrl","url":"https://github.com/acme/shop/pull/12"}},{"type":"TextRun","text":" by ada"}]}]}}]}"
+    {"type":"message","summary":"✅ web 2.4.0 → 2.4.1 has recovered on 40 clusters · Raise the memory limit by ada","attachments":[{"contentType":"application/vnd.microsoft.card.adaptive","content":{"type":"AdaptiveCard","version":"1.4","fallbackText":"✅ web 2.4.0 → 2.4.1 has recovered on 40 clusters · Raise the memory limit by ada","body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","weight":"Bolder","text":"✅ web 2.4.0 → 2.4.1 has recovered on 40 clusters"}]},{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"Raise the memory limit","selectAction":{"type":"Action.OpenUrl","url":"https://github.com/acme/shop/pull/12"}},{"type":"TextRun","text":" by ada"}]}]}}]}"
   `);
 });

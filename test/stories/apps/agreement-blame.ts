@@ -28,7 +28,7 @@ function* checkCited(truth: TrueApp, outputs: Outputs): Iterable<string> {
   const last = findFailures(truth, outputs).at(-1);
   const cited = outputs.reported.filter((it) => isSamePlace(it, truth) && last !== undefined && cites(last, it.number));
   for (const { number, comment, bundles } of cited) {
-    const isExcused = /^### (?:✅|⚠️.*before this commit)/m.test(comment) && !/❌|What was wrong/.test(comment);
+    const isExcused = /^### (?:✅|⚠️.*before this commit)/m.test(comment) && !/❌|Previous error/.test(comment);
     if (isExcused && bundles.includes(truth.bundle)) yield `the event cites #${number}, whose comment does not blame it`;
   }
 }

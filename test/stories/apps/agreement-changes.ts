@@ -67,7 +67,7 @@ function* untoldHold(report: Reported, { reported }: Outputs): Iterable<string> 
   if (heldBack.length === 0 || unreadable.length > 0 || /reverted|in one rollout/.test(headlineOf(report))) return;
   const blockers = reported.filter((it) => isSamePlace(it, report) && it.unreadable.length > 0).map((it) => `#${it.number}`);
   const isTold = (text: string) =>
-    /held up/i.test(text) && blockers.some((it) => hasWord(text, it)) && /did not find expected/.test(text);
+    /blocked/i.test(text) && blockers.some((it) => hasWord(text, it)) && /did not find expected/.test(text);
   if (!isTold(comment)) yield `the comment of #${number}, which is held up, says "${headlineOf(report)}"`;
   const hasStatuses = reported.some((it) => it.status !== undefined);
   if (hasStatuses && !isTold(status?.description ?? ""))

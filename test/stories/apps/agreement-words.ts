@@ -19,12 +19,12 @@ export interface Subject {
   readonly stage?: string | undefined;
 }
 
-const verbs = / (?:is|are|was|were|has|have|failed|deployed|crash|crashes|cannot|runs?)\b/;
+const verbs = / (?:is|are|was|were|has|have|failed|deployed|cannot)\b/;
 
 /** The apps that a sentence is about: `cart 1 → 2`, `wiki (chart 2.2.0)`, `tickets 5 in dev`. No app begins with a capital. */
 export function subjectsOf(sentence: string): readonly Subject[] {
   const plain = sentence
-    .replaceAll(/[Tt]he removal of |(?:This|A part of this) change of |^A change to | \(set in values\)/g, "")
+    .replaceAll(/[Tt]he removal of |(?:This|Part of this) change to |^A change to | \(set in values\)/g, "")
     .replaceAll(/\(version (\S+)\)/g, "$1")
     .replace(/^(\S+) is back on (?!its )(\S+ )??([^\s:]+)(?= in | on |:|$)/, (_, name, of, number) =>
       of === undefined ? `${name} ${number} is back` : `${name} (${of}${number}) is back`,

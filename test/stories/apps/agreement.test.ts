@@ -13,7 +13,7 @@ test("an app whose name begins with a stage word keeps it, and a filter on that 
   for (const name of ["canary-checker", "cart"]) it.setHealthy(name, "c2", false);
   await it.pass();
   await it.agreed();
-  expect(it.alerts.map(({ summary }) => summary)).toEqual([expect.stringContaining(": canary-checker 2 is no longer healthy")]);
+  expect(it.alerts.map(({ summary }) => summary)).toEqual([expect.stringContaining(": canary-checker 2 is degraded")]);
 });
 
 describe('a pager with the filter stage == "prod" hears of prod alone', () => {

@@ -74,7 +74,7 @@ test("six apps that go down soon after one change mention its author in the chat
   it.chat();
   for (const name of names) it.setHealthy(name, "c2", false);
   await it.pass(failsMs);
-  expect(it.chat()).toEqual([expect.stringMatching(/^❌ c2: 6 apps are no longer healthy .* Rebuild by author1 <@U1>$/)]);
+  expect(it.chat()).toEqual([expect.stringMatching(/^❌ c2: 6 apps are degraded .* Rebuild by author1 <@U1>$/)]);
   expect(it.comment(1)).toContain("@author1 ❌");
   await it.agreed();
 });

@@ -36,5 +36,5 @@ test("an outage without a change links to the current commit, and cites no chang
   const href = `${it.host.url}/commit/${sha}`;
   for (const name of presetNames) expect(it.linksOf(name), name).toEqual([href]);
   expect(it.newPosts("/pagerduty")).toMatchObject([{ links: [{ href, text: "Current commit of house" }] }]);
-  expect(it.chat()).toContain("❌ pay 1 is no longer healthy in prod");
+  expect(it.chat()).toContain("❌ pay 1 is degraded in prod");
 });

@@ -15,8 +15,8 @@ describe("Fleet 0.16 writes no Bundle beside a folder that it cannot read", () =
     await it.merge("Tidy", unreadable("cart"));
     it.chat();
     const { headSha } = await it.merge("Pay", release("pay"), 35_000);
-    const status = `failure: Held up by #1, which Fleet cannot apply: ${error}`;
-    expect(await it.toldTo(2)).toEqual(["⚠️ pay is held up by #1", status]);
+    const status = `failure: Blocked by #1, which Fleet cannot apply: ${error}`;
+    expect(await it.toldTo(2)).toEqual(["⚠️ pay is blocked by #1", status]);
     expect(await it.stateOn(headSha)).toBe(status);
     await it.merge("Readme", { "README.md": "Hello\n" });
     await it.stage.restart(failsMs);
@@ -53,7 +53,7 @@ describe("Fleet 0.16 writes no Bundle beside a folder that it cannot read", () =
     await it.merge("Wiki", release("wiki"));
     await it.stage.notify("team", it.spec);
     await it.merge("Pay", { "apps/pay/fleet.yaml": "defaultNamespace: pay\n" }, deploysMs);
-    expect(it.rows(3)).toEqual(["⚠️ Held up"]);
+    expect(it.rows(3)).toEqual(["⚠️ Blocked"]);
   });
 
   test("a change that is held up costs a status, a head and a comment, however many wait", async () => {
@@ -67,14 +67,14 @@ describe("Fleet 0.16 writes no Bundle beside a folder that it cannot read", () =
       await it.merge("Pay", { [`apps/pay/${count}.yaml`]: "a: 1\n" }, deploysMs);
       costs.push(it.stage.requests - before);
     }
-    expect([new Set(costs), it.headline(11)]).toEqual([new Set([9]), "⚠️ pay is held up by #1"]);
+    expect([new Set(costs), it.headline(11)]).toEqual([new Set([9]), "⚠️ pay is blocked by #1"]);
   });
 
   test("a status for the whole GitRepo names the commit that holds it up", async () => {
     await using it = await startStory({ files, status: {} });
     const { sha } = await it.merge("Tidy", unreadable("cart"));
     await it.merge("Pay", release("pay"));
-    expect((await it.toldTo(2))[1]).toBe(`failure: Held up by ${sha.slice(0, 7)}, which Fleet cannot apply: ${error}`);
+    expect((await it.toldTo(2))[1]).toBe(`failure: Blocked by ${sha.slice(0, 7)}, which Fleet cannot apply: ${error}`);
   });
 });
 
@@ -92,7 +92,7 @@ describe.each(["0.16", "0.17"] as const)("on Fleet %s", (fleetVersion) => {
         "❌ coupons failed",
         expect.stringMatching(/^failure: Fleet could not apply this commit: /),
       ]);
-      expect(it.headline(2)).toMatch(fleetVersion === "0.16" ? /^⚠️ \w+ is held up by #1$/ : /^✅ \w+.* is deployed/);
+      expect(it.headline(2)).toMatch(fleetVersion === "0.16" ? /^⚠️ \w+ is blocked by #1$/ : /^✅ \w+.* is deployed/);
       expect(it.status().text()).toContain("did not find expected");
     },
   );
@@ -104,7 +104,7 @@ describe.each(["0.16", "0.17"] as const)("on Fleet %s", (fleetVersion) => {
     await it.merge("Wiki", { "apps/wiki/more.yaml": "a: 1\n" });
     it.chat();
     await it.merge("Repair cart", readable("cart"), deploysMs);
-    expect([it.headline(2), it.headline(3)]).toEqual(["❌ wiki failed", expect.stringMatching(/^⚠️ wiki is held up by .*#2$/)]);
+    expect([it.headline(2), it.headline(3)]).toEqual(["❌ wiki failed", expect.stringMatching(/^⚠️ wiki is blocked by .*#2$/)]);
     expect([it.headline(4), ...it.chat()].join()).not.toContain("❌");
     expect(it.openAlerts()).toHaveLength(1);
   });
@@ -113,7 +113,7 @@ describe.each(["0.16", "0.17"] as const)("on Fleet %s", (fleetVersion) => {
     await using it = await startStory({ files, fleetVersion });
     await it.merge("Tidy", unreadable("cart"));
     await it.merge("No wiki", withoutBundle("apps/wiki"), deploysMs);
-    expect(it.headline(2)).toBe("⚠️ wiki is held up by #1");
+    expect(it.headline(2)).toBe("⚠️ wiki is blocked by #1");
     await it.agreed();
     await it.merge("Repair", readable("cart"), deploysMs);
     expect(it.headline(2)).toMatch(/^✅ wiki is removed/);
@@ -164,7 +164,7 @@ describe("Fleet 0.17 writes the readable Bundles before its Job fails", () => {
     await using it = await startStory({ files, fleetVersion });
     await it.merge("Tidy", unreadable("wiki"));
     await it.merge("Both", { ...release("cart", image), "apps/wiki/more.yaml": "a: 1\n" }, deploysMs);
-    expect(it.headline(2)).toBe("⚠️ wiki is held up by #1");
+    expect(it.headline(2)).toBe("⚠️ wiki is blocked by #1");
     await it.stage.restart(0);
     await it.merge("Repair", readable("wiki"), failsMs);
     expect(it.headline(2)).toMatch(headline);

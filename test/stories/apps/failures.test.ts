@@ -12,7 +12,7 @@ async function besideSickWiki(notifications: Record<string, object> = {}) {
   const it = await startOnCall({ files }, notifications);
   it.deleteWorkload("wiki", "c2");
   await it.pass();
-  expect([it.chat(), it.openAlerts()]).toEqual([["❌ wiki 1 is no longer healthy in prod"], ["prod/wiki"]]);
+  expect([it.chat(), it.openAlerts()]).toEqual([["❌ wiki 1 is degraded in prod"], ["prod/wiki"]]);
   return it;
 }
 
@@ -32,13 +32,11 @@ test("an app that crashes beside a sick one has its own message and alert, with 
   it.chat();
   it.setHealthy("pay", "c2", false);
   await it.pass();
-  expect([it.chat(), it.openAlerts()]).toEqual([["❌ pay 1 is no longer healthy in prod"], ["prod/pay", "prod/wiki"]]);
-  expect(it.alerts.at(-1)?.summary).toMatch(
-    /^fleet-default\/house \(prod\): pay 1 is no longer healthy in prod: not ready .* \(on c2\)$/,
-  );
+  expect([it.chat(), it.openAlerts()]).toEqual([["❌ pay 1 is degraded in prod"], ["prod/pay", "prod/wiki"]]);
+  expect(it.alerts.at(-1)?.summary).toMatch(/^fleet-default\/house \(prod\): pay 1 is degraded in prod: not ready .* \(on c2\)$/);
   it.setHealthy("pay", "c2", true);
   await it.pass(60_000);
-  expect([it.chat(), it.openAlerts()]).toEqual([["✅ pay 1 has stopped failing in prod"], ["prod/wiki"]]);
+  expect([it.chat(), it.openAlerts()]).toEqual([["✅ pay 1 has recovered in prod"], ["prod/wiki"]]);
 });
 
 test("a broken change names the version that ran and its own author, once, and its fix ends the alert", async () => {
@@ -57,7 +55,7 @@ test("a broken change names the version that ran and its own author, once, and i
   expect(it.openAlerts()).toEqual(["prod/pay", "prod/wiki", "staging/pay"]);
   expect(columnsOf(it.status(), "APP", "STATE")).toContain(`pay | failed ${sha.slice(0, 7)}`);
   await it.merge("Mend", image("pay", "acme/pay:3"));
-  expect(it.chat()).toContain("✅ pay 2 → 3 is deployed to prod; the failure is over · Mend by author5");
+  expect(it.chat()).toContain("✅ pay 2 → 3 is deployed to prod; the failure is resolved · Mend by author5");
   expect(it.openAlerts()).toEqual(["prod/wiki"]);
 });
 
@@ -76,7 +74,7 @@ test("a failure ends once the cluster that failed is healthy, while another stil
   it.setHealthy("pay", "c1", false);
   await it.pass();
   await it.merge("Mend", image("pay", "acme/pay:2"));
-  expect([it.chat().at(0), it.openAlerts()]).toEqual(["✅ pay has stopped failing · Mend by author1", []]);
+  expect([it.chat().at(0), it.openAlerts()]).toEqual(["✅ pay has recovered · Mend by author1", []]);
   it.stage.fleet.setClusterOnline("c2", true);
   await it.pass();
   expect(it.chat()).toEqual(["✅ pay 1 → 2 is deployed to c1 and c2 · Mend by author1"]);
@@ -98,7 +96,7 @@ test("an app that is uninstalled says so, pages nobody, and ends its own alert",
   expect(it.chat()).toContain("🗑️ pay is uninstalled from prod · Drop pay by author1");
   expect(it.openAlerts()).toEqual(["prod/wiki"]);
   await it.merge("Drop wiki", removed("wiki"));
-  expect(it.chat()).toContain("🗑️ wiki is uninstalled from prod; the failure is over · Drop wiki by author2");
+  expect(it.chat()).toContain("🗑️ wiki is uninstalled from prod; the failure is resolved · Drop wiki by author2");
   expect([it.alerts.length, it.openAlerts()]).toEqual([1, []]);
 });
 
@@ -108,7 +106,7 @@ test.each([false, true])("a deleted GitRepo ends its alerts; after a restart: %s
   it.stage.fleet.removeGitRepo("house");
   await it.pass();
   expect(it.chat().filter((text) => / prod/.test(text))).toEqual([
-    "🗑️ cart, pay and wiki are uninstalled from prod; the failure is over · The GitRepo was deleted",
+    "🗑️ cart, pay and wiki are uninstalled from prod; the failure is resolved · The GitRepo was deleted",
   ]);
   const streams = (await it.stage.stored()).flatMap(({ spec }) => (spec.destination === "pagerduty" ? spec.streams : []));
   expect([it.openAlerts(), JSON.stringify(streams)]).toEqual([[], expect.not.stringContaining("house")]);
@@ -119,8 +117,8 @@ test("a stage that loses its last cluster, or is taken out, ends its alerts and 
   it.stage.fleet.setClusterLabels("c2", { stage: "staging" });
   await it.pass();
   expect(it.chat()).toEqual([
-    "❌ wiki 1 is no longer healthy in staging",
-    "🗑️ wiki is no longer reported in prod; its alert is closed · The stage is gone, or has no clusters for it",
+    "❌ wiki 1 is degraded in staging",
+    "🗑️ wiki is no longer reported in prod; its alert is resolved · The stage was removed or has no clusters for it",
   ]);
   await it.stage.notify("pagerduty", { ...shipped("pagerduty"), targetsFrom: undefined });
   // The pager has reported wiki all along, so its first alert stays open.
@@ -157,7 +155,7 @@ test("a failed Job is one alert for each stage, and an app that crashes meanwhil
   await it.merge("Wiki", image("wiki", "acme/wiki:2"), failsMs);
   it.setHealthy("pay", "c2", false);
   await it.pass();
-  expect([it.chat(), it.openAlerts()]).toEqual([["❌ pay is no longer healthy in prod"], ["prod/", "prod/pay", "staging/"]]);
+  expect([it.chat(), it.openAlerts()]).toEqual([["❌ pay is degraded in prod"], ["prod/", "prod/pay", "staging/"]]);
   await it.merge("Mend", { "apps/cart/fleet.yaml": "{}\n" }, 120_000);
   expect(it.chat()).toContain("✅ wiki 1 → 2 is deployed to prod · Wiki by author2");
   expect(it.openAlerts()).toEqual(["prod/pay"]);
@@ -193,8 +191,8 @@ test("the issue recipe opens an issue for each app, and closes it with that app'
   const posts = it.posts.filter(({ path }) => path.startsWith("/issue"));
   const number = it.posts.indexOf(posts[1]!) + 1;
   expect(posts.map(({ path, body }) => [path, body["title"] ?? body["state"]])).toEqual([
-    ["/issue", "❌ wiki 1 is no longer healthy in prod"],
-    ["/issue", "❌ pay 1 is no longer healthy in prod"],
+    ["/issue", "❌ wiki 1 is degraded in prod"],
+    ["/issue", "❌ pay 1 is degraded in prod"],
     [`/issue/${number}`, "closed"],
     [`/issue/${number}/comments`, undefined],
   ]);
@@ -205,11 +203,11 @@ test("the living message of a change is edited until its outcome, and a failure 
   await it.merge("Cart", image("cart", "acme/cart:2"), 0);
   await it.merge("Pay", image("pay", "acme/pay:2.l"), failsMs);
   expect(it.slack.messages.map(({ threadTs, texts }) => [threadTs !== "", ...texts.map((text) => text.split("\n")[0])])).toEqual([
-    [false, "⏳ cart 1 → 2 is on the way to c1 and c2", "✅ cart 1 → 2 is deployed to c1 and c2"],
+    [false, "⏳ cart 1 → 2 is deploying to c1 and c2", "✅ cart 1 → 2 is deployed to c1 and c2"],
     [
       false,
-      "⏳ pay 1 → 2.l is on the way to c1 and c2",
-      "⏳ pay 1 → 2.l is not yet deployed to c1 and c2",
+      "⏳ pay 1 → 2.l is deploying to c1 and c2",
+      "⏳ pay 1 → 2.l is waiting to deploy to c1 and c2",
       "❌ pay 1 → 2.l failed on c1 and c2",
     ],
     [true, "❌ pay 1 → 2.l failed on c1 and c2"],
@@ -239,5 +237,5 @@ test("a forced sync that undoes an edit by hand is that app's recovery", async (
   it.chat();
   it.stage.fleet.forceSync("house");
   await it.pass();
-  expect([it.chat(), it.openAlerts()]).toEqual([["✅ wiki 1 has stopped failing on c1 and c2"], []]);
+  expect([it.chat(), it.openAlerts()]).toEqual([["✅ wiki 1 has recovered on c1 and c2"], []]);
 });

@@ -29,9 +29,7 @@ test("another failing app is news, once, with its own name and cause, and again 
     await it.pass();
     await it.stage.restart(failsMs);
     expect(it.newPosts("/slack").map(({ text }) => text)).toEqual([
-      expect.stringMatching(
-        /^❌ pay 1 is no longer healthy on 1 of 2 clusters \(house\) · not ready [^·]* \(on c2\) · Begin by /,
-      ),
+      expect.stringMatching(/^❌ pay 1 is degraded on 1 of 2 clusters \(house\) · not ready [^·]* \(on c2\) · Begin by /),
     ]);
     it.setHealthy("pay", "c2", true);
     await it.pass();
@@ -73,7 +71,7 @@ test("BundleFailed is not repeated for an unrelated commit, and ends when its bu
     ["pay", "wiki"].map((app) => ({
       type: "BundleRemoved",
       endsFailure: true,
-      summary: `fleet-default/house: bundle house-apps-${app} on c1 no longer fails: it is gone`,
+      summary: `fleet-default/house: bundle house-apps-${app} on c1 was removed; the failure is resolved`,
     })),
   );
 });
@@ -91,7 +89,7 @@ test("an upgrade tells nobody again of the apps that fail already", async () => 
   expect([it.chat(), logged(it)]).toEqual([[], []]);
   it.setHealthy("cart", "c1", false);
   await it.pass();
-  expect(it.chat()).toEqual(["❌ cart 1 is no longer healthy on 1 of 2 clusters (house) · Begin by Ada Lovelace"]);
+  expect(it.chat()).toEqual(["❌ cart 1 is degraded on 1 of 2 clusters (house) · Begin by Ada Lovelace"]);
 });
 
 test("the paging recipe is changed as the page on upgrading says, and no alert stays open", async () => {

@@ -32,7 +32,7 @@ export function judgeClusters(stages: Readonly<Record<string, string>>, rounds: 
 }
 
 function ofChat({ act, clusters, chat }: Round): readonly (string | false)[] {
-  const words = { dies: /stopped checking in$/, returns: /checks? in again$/, reboots: undefined, drains: undefined }[act];
+  const words = { dies: /(?:is|are) offline$/, returns: /(?:is|are) back online$/, reboots: undefined, drains: undefined }[act];
   const named = chat.flatMap((it) => it.match(/\bc\d\b/g) ?? []);
   const moreCount = chat.reduce((sum, it) => sum + Number(/(\d+) more/.exec(it)?.[1] ?? 0), 0);
   return [

@@ -22,7 +22,7 @@ test("a file that 150 apps share is one message, and if it breaks them, one aler
   await it.stage.restart();
   await it.merge("Mend", inAll("limit: 3\n"), 300_000);
   expect(ofProd(it)).toEqual([
-    expect.stringMatching(/ 147 more is deployed to prod; the failure is over · .* · Mend by author3$/),
+    expect.stringMatching(/ 147 more is deployed to prod; the failure is resolved · .* · Mend by author3$/),
   ]);
   expect([it.alerts.length, it.openAlerts()]).toEqual([2, []]);
 });
@@ -39,7 +39,7 @@ test("a sick cluster is one alert, which ends with its last app. A later failure
   it.chat();
   for (const app of names.slice(2)) it.setHealthy(app, "c2", true);
   await it.pass();
-  expect(ofProd(it)).toEqual([expect.stringMatching(/ and 144 more have stopped failing in prod · Still failing: app001 · /)]);
+  expect(ofProd(it)).toEqual([expect.stringMatching(/ and 144 more have recovered in prod · Still failing: app001 · /)]);
   expect(it.openAlerts()).toHaveLength(4);
   it.setHealthy("app001", "c2", true);
   await it.pass();

@@ -38,7 +38,7 @@ test.each(divisions)("with %s, an outage that reaches a further cluster is one m
   for (const [index, app] of four.entries()) it.stage.after(index * 5_000, () => it.setHealthy(app, "c1", false));
   await it.pass();
   expect([it.headlines(), it.calls()]).toEqual([
-    ["❌ c2: 4 apps are no longer healthy in prod", "❌ c1, c2: 4 apps are no longer healthy in prod"],
+    ["❌ c2: 4 apps are degraded in prod", "❌ c1, c2: 4 apps are degraded in prod"],
     ["open cart mail pay shop", "open cart mail pay shop"],
   ]);
   for (const app of four) {

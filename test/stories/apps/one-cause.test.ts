@@ -45,7 +45,7 @@ describe.each(divisions)("with %s, beside a sick app", (division) => {
     await using it = await start();
     it.takeDown(four);
     await it.pass();
-    expect(it.headlines()).toEqual(["❌ c2: 4 apps are no longer healthy in prod"]);
+    expect(it.headlines()).toEqual(["❌ c2: 4 apps are degraded in prod"]);
     expect(it.calls()).toEqual(["open wiki", "open cart mail pay shop"]);
     expect(it.alerts[1]!.summary).toContain("c2: 4 apps");
     it.bringUp(four);
@@ -74,10 +74,7 @@ test.each(divisions)("with %s, apps that go down in two stages are one cause, wh
       it.stage.after(index * 2_000 + place * 10_000, () => it.setHealthy(app, cluster, false));
   }
   await it.pass();
-  expect([it.headlines(), it.calls()]).toEqual([
-    ["❌ c1, c2: 4 apps are no longer healthy in dev and prod"],
-    ["open cart mail pay shop"],
-  ]);
+  expect([it.headlines(), it.calls()]).toEqual([["❌ c1, c2: 4 apps are degraded in dev and prod"], ["open cart mail pay shop"]]);
 });
 
 test("with a GitRepo for each cluster, a change is one message that names the app once", async () => {

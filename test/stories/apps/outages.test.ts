@@ -26,14 +26,10 @@ test("an edit by hand is told to the chat, and calls nobody. A missing resource 
   expect([it.chat(), pages(it), it.gauge()]).toEqual([["⚠️ pay 1 was changed outside git in prod"], [], ["prod pay edited"]]);
   it.deleteWorkload("pay", "c2");
   await it.pass(60_000);
-  expect([it.chat(), pages(it), it.gauge()]).toEqual([
-    ["❌ pay 1 is no longer healthy in prod"],
-    ["trigger prod/pay"],
-    ["prod pay down"],
-  ]);
+  expect([it.chat(), pages(it), it.gauge()]).toEqual([["❌ pay 1 is degraded in prod"], ["trigger prod/pay"], ["prod pay down"]]);
   it.setWhole("pay", "c2", true);
   await it.pass();
-  expect([it.chat(), pages(it), it.gauge()]).toEqual([["✅ pay 1 has stopped failing in prod"], ["resolve prod/pay"], []]);
+  expect([it.chat(), pages(it), it.gauge()]).toEqual([["✅ pay 1 has recovered in prod"], ["resolve prod/pay"], []]);
 });
 
 test("the end of an edit is nothing for the pager either", async () => {
@@ -42,7 +38,7 @@ test("the end of an edit is nothing for the pager either", async () => {
     it.setWhole("pay", "c2", isWhole);
     await it.pass();
   }
-  expect([it.chat().at(-1), pages(it)]).toEqual(["✅ pay 1 has stopped failing in prod", []]);
+  expect([it.chat().at(-1), pages(it)]).toEqual(["✅ pay 1 has recovered in prod", []]);
 });
 
 test("a failure that gets worse is posted and paged [gets-worse]", async () => {
@@ -58,7 +54,7 @@ test("a failure that gets worse is posted and paged [gets-worse]", async () => {
       .newPosts("/slack")
       .map((body) => String(body["text"]).replace(/ · .* \(/, " ("))
       .sort(),
-  ).toEqual(["❌ pay 1 and wiki 1 are no longer healthy in prod (on c2, c3, c4)"]);
+  ).toEqual(["❌ pay 1 and wiki 1 are degraded in prod (on c2, c3, c4)"]);
   expect([pages(it).sort(), it.alerts.length]).toEqual([["trigger prod/pay", "trigger prod/wiki+worse1"], 3]);
 });
 
@@ -90,7 +86,7 @@ test("a recipe that was copied from 0.2.0 still pages for an edit, and that aler
   await it.pass();
   expect([pages(it, "/copied"), it.chat()]).toEqual([
     ["resolve prod/pay", "resolve prod/pay+down"],
-    ["✅ pay 1 has stopped failing in prod"],
+    ["✅ pay 1 has recovered in prod"],
   ]);
 });
 
@@ -103,7 +99,7 @@ test("an outage ends when the app runs again, also if it is still edited", async
   it.setHealthy("pay", "c2", true);
   await it.pass();
   expect([it.chat(), it.openAlerts(), it.gauge()]).toEqual([
-    ["⚠️ pay 1 was changed outside git in prod", "⚠️ pay has stopped failing in prod, but still differs from git"],
+    ["⚠️ pay 1 was changed outside git in prod", "⚠️ pay has recovered in prod, but still differs from git"],
     [],
     ["prod pay edited"],
   ]);
@@ -263,7 +259,7 @@ test("a cluster that failed and went offline keeps the alert open, also if a fix
   ]);
   it.stage.fleet.setClusterOnline("c2", true);
   await it.pass();
-  expect([it.chat(), it.openAlerts(), it.gauge()]).toEqual([["✅ pay has stopped failing in prod"], [], []]);
+  expect([it.chat(), it.openAlerts(), it.gauge()]).toEqual([["✅ pay has recovered in prod"], [], []]);
 });
 
 test("a receiver that was down still gets a failure that a later success has not ended", async () => {
@@ -276,5 +272,5 @@ test("a receiver that was down still gets a failure that a later success has not
   await it.merge("Mend", bundles({ "apps/pay": "acme/pay:2" }), 4 * failsMs);
   it.stage.receiver = receiver;
   await it.pass(2 * failsMs);
-  expect(it.chat()).toContain("❌ pay 1 is no longer healthy in prod");
+  expect(it.chat()).toContain("❌ pay 1 is degraded in prod");
 });

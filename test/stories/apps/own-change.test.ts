@@ -55,8 +55,8 @@ describe("whose change it is", () => {
     expect(it.headline(1)).toMatchInlineSnapshot(`"✅ A change to cart (version 1) is deployed (in one rollout with #2)"`);
     expect(it.chat()).toMatchInlineSnapshot(`
       [
-        "✅ A change to cart (version 1) is deployed to prod · These changes came in one rollout, and some may have changed nothing here · Blue by author1 · Green by author2",
-        "✅ A change to cart (version 1) is deployed to staging · These changes came in one rollout, and some may have changed nothing here · Blue by author1 · Green by author2",
+        "✅ A change to cart (version 1) is deployed to prod · These changes were in the same rollout; some may not affect this app · Blue by author1 · Green by author2",
+        "✅ A change to cart (version 1) is deployed to staging · These changes were in the same rollout; some may not affect this app · Blue by author1 · Green by author2",
       ]
     `);
   });
@@ -134,7 +134,7 @@ describe("while a change waits", () => {
     await it.merge("Pay", release("pay"), 145_000);
     expect([await it.toldTo(1), await it.toldTo(2)]).toEqual([
       [],
-      [expect.stringMatching(/^⏳ pay is not yet deployed/), "pending: Waiting for Fleet to apply this commit"],
+      [expect.stringMatching(/^⏳ pay is waiting to deploy/), "pending: Waiting for Fleet to apply this commit"],
     ]);
     await it.pass(deploysMs);
     expect([await it.toldTo(1), it.headline(2)]).toEqual([[], "✅ pay 2 is deployed to c1 and c2"]);
@@ -165,7 +165,7 @@ describe("while a change waits", () => {
           : it.pass(50_000));
       const cause = "the cluster has not picked the change up";
       expect(await it.toldTo(1)).toEqual([
-        expect.stringMatching(/^⏳ (?:A change to )?cart is not yet deployed to prod$/),
+        expect.stringMatching(/^⏳ (?:A change to )?cart is waiting to deploy to prod$/),
         expect.stringContaining(cause),
       ]);
       expect(it.comment(1)).toContain(cause);

@@ -56,7 +56,7 @@ test("the revert of a change that was deployed before it failed says what was re
   it.chat();
   await it.merge("Revert", release("1", "cart"), deploysMs);
   expect(it.chat().map(plain)).toEqual([
-    "✅ cart 2 → 1 is deployed to staging and prod; the failure is over: #1 was reverted · Revert by author2",
+    "✅ cart 2 → 1 is deployed to staging and prod; the failure is resolved: #1 was reverted · Revert by author2",
   ]);
 });
 
@@ -85,7 +85,7 @@ test("a change that leaves the version alone is called a change, when it fails, 
   ]);
   await it.agreed();
   await it.merge("Revert", { "apps/cart/odd.yaml": null }, deploysMs);
-  expect(it.chat().map(plain)).toEqual(["✅ cart has stopped failing on c1 and c2: #1 was reverted · Revert by author2"]);
+  expect(it.chat().map(plain)).toEqual(["✅ cart has recovered on c1 and c2: #1 was reverted · Revert by author2"]);
   await it.merge("Dashboard", { "apps/cart/dashboard.yaml": "kind: ConfigMap\n" }, deploysMs);
   const success = "A change to cart (version 1) is deployed to c1 and c2";
   expect([...it.chat(), ...(await it.toldTo(3))]).toEqual([

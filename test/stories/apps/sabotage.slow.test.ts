@@ -35,7 +35,7 @@ function withGauge(change: (series: readonly string[]) => string[]) {
 }
 
 test.each([
-  ["an outage is not paged", dropping(/"trigger".*no longer healthy/s), /^no alert: .* is down/],
+  ["an outage is not paged", dropping(/"trigger".*(?:is|are) degraded/s), /^no alert: .* is down/],
   ["an alert is not resolved", dropping(/"event_action": "resolve"/), /^an alert is left open/, 5],
   ["an outage goes under the key of an edit", altering(/\+down/, ""), /^copied: nobody was called/],
   [

@@ -22,7 +22,7 @@ describe("a silent cluster", () => {
     await using it = await started();
     await silence(it, ["c2"]);
     expect(texts(it)).toEqual([expect.stringMatching(/^❌ Cluster c2 \(prod\) .* at 12:15 UTC on 23 Nov\. .* · cart, pay$/)]);
-    expect(it.alerts[0]!.summary).toMatch(/^fleet-default: Cluster c2 \(prod\) has stopped checking in: .* · cart, pay$/);
+    expect(it.alerts[0]!.summary).toMatch(/^fleet-default: Cluster c2 \(prod\) is offline: .* · cart, pay$/);
   });
 
   test("shares an alert with those that died with it, although each has its own moment to check in", async () => {
@@ -33,7 +33,7 @@ describe("a silent cluster", () => {
       await it.minutes(4);
     }
     await silence(it, production);
-    expect([it.headlines(), it.calls()]).toEqual([["❌ Clusters c2, c3 and c4 (prod) have stopped checking in"], ["open"]]);
+    expect([it.headlines(), it.calls()]).toEqual([["❌ Clusters c2, c3 and c4 (prod) are offline"], ["open"]]);
     it.setOnline(["c2"], true);
     await it.stage.restart(180_000);
     it.fleet.removeCluster("c3");
@@ -100,7 +100,7 @@ describe("nobody is surprised", () => {
     await silence(it, ["c2"]);
     expect([it.headlines(), it.calls()]).toEqual([[], []]);
     await silence(it, ["c3"]);
-    expect([it.headlines(), it.calls()]).toEqual([["❌ Cluster c3 (prod) has stopped checking in"], ["open"]]);
+    expect([it.headlines(), it.calls()]).toEqual([["❌ Cluster c3 (prod) is offline"], ["open"]]);
     it.setOnline(["c3"], true);
     await it.minutes(3);
     expect(it.calls()).toEqual(["ended"]);
@@ -115,7 +115,7 @@ describe("nobody is surprised", () => {
     await using it = await started();
     await it.stage.notify("slack", plain(shipped("slack", fields)));
     await silence(it, ["c1", "c2"]);
-    expect(it.headlines()).toEqual(["❌ Cluster c2 (prod) has stopped checking in"].slice(0, count));
+    expect(it.headlines()).toEqual(["❌ Cluster c2 (prod) is offline"].slice(0, count));
     expect(JSON.stringify(it.stage.reports.get("slack"))).not.toMatch(/ConditionFailed|IdleFilter/);
   });
 
@@ -147,7 +147,7 @@ describe("nobody is blamed", () => {
     await it.minutes(15);
     await it.stage.restart(300_000);
     await it.raise("cart");
-    expect(texts(it)[1]).toMatch(/^⚠️ pay 2 lacks some of its Pods in prod · [^·]*Available: 1\/2 \(seen on c2\)$/);
+    expect(texts(it)[1]).toMatch(/^⚠️ pay 2 has unavailable Pods in prod · [^·]*Available: 1\/2 \(seen on c2\)$/);
     for (const number of [1, 2]) expect(await outcomeOf(it, number)).toMatch(/^✅ .* success: /);
     expect(it.calls()).toEqual([]);
   });
@@ -169,7 +169,7 @@ describe("nobody is blamed", () => {
     await using it = await started("one GitRepo");
     it.fleet.mishaps.setControllerDown(true);
     await it.merge("Break pay", bundles({ "apps/pay": "nowhere/pay:2" }), 900_000);
-    expect(await outcomeOf(it, 1)).toMatch(/^⚠️ .*held up.* failure: Held up, because Fleet's controller may be down$/);
+    expect(await outcomeOf(it, 1)).toMatch(/^⚠️ .*blocked.* failure: Blocked because Fleet's controller may be down$/);
     expect(texts(it)).toEqual([
       expect.stringMatching(/^❌ Deployments of house are blocked .* · Fleet's controller may be down/),
     ]);

@@ -30,10 +30,10 @@ test.each(['app.name == "pay"', 'app.labels["team"] == "pay"', 'app.namespace ==
     await it.merge("Drop", Object.fromEntries(["fleet", "main", "odd", "limits"].map((name) => [`apps/pay/${name}.yaml`, null])));
     expect(it.newPosts("/pay").map(({ text }) => String(text).replace(/(?<=^❌[^·]*) · .*?(?= · |$)/, ""))).toEqual([
       "❌ A change to pay failed on c1 and c2 · Break by author1",
-      "✅ A change to pay (version 1) is deployed to c1 and c2; the failure is over · Mend by author2",
+      "✅ A change to pay (version 1) is deployed to c1 and c2; the failure is resolved · Mend by author2",
       "✅ A change to pay (version 1) is deployed to c1 and c2 · Shared by author3",
-      "❌ pay 1 is no longer healthy on 1 of 2 clusters (house)",
-      "🗑️ pay is uninstalled from the clusters of house; the failure is over · Drop by author4",
+      "❌ pay 1 is degraded on 1 of 2 clusters (house)",
+      "🗑️ pay is uninstalled from the clusters of house; the failure is resolved · Drop by author4",
     ]);
   },
 );
@@ -54,7 +54,7 @@ test("a channel that does not exist holds up no other team", async () => {
   await it.merge("Cart", { "apps/cart/limits.yaml": "limit: 2\n" });
   it.setHealthy("pay", "c1", false);
   await it.pass();
-  expect(it.chat("/team-pay")).toEqual(["❌ pay 1 is no longer healthy on 1 of 2 clusters (house)"]);
+  expect(it.chat("/team-pay")).toEqual(["❌ pay 1 is degraded on 1 of 2 clusters (house)"]);
 });
 
 test("muting an app leaves no alert open, and its failure is heard once it is no longer muted", async () => {

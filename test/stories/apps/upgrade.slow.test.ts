@@ -68,7 +68,7 @@ describe.each(playedFilesIn(folder))("an upgrade from %s", (file) => {
     const kinds = [/^\/checker .*canary-checker$/, /^\/pagerduty .*canary-checker$/, /cart$/, /\/shop-dev\//, /\/shop-prod\//];
     for (const kind of [...kinds, /disks(@prod)?\+/]) expect(open).toContainEqual(expect.stringMatching(kind));
     // The app of this stage has an alert of its own, or shares that of disks.
-    expect(JSON.stringify(left.pages)).toMatch(/-overlays-harbour"|no longer healthy in prod and harbour/);
+    expect(JSON.stringify(left.pages)).toMatch(/-overlays-harbour"|(?:no longer healthy|degraded) in prod and harbour/);
     const written = JSON.stringify(left.writes);
     for (const text of ['"state":"failure"', "### ❌"]) expect(written).toContain(text);
   });
@@ -101,7 +101,7 @@ describe.each(playedFilesIn(folder))("an upgrade from %s", (file) => {
     expect(world.posts).toEqual([]);
     await heal(world);
     expect(pagesOf(world.posts).toSorted()).toEqual(open.map((it) => `resolve ${it}`));
-    expect(JSON.stringify(world.posts.filter((it) => it.path === "/slack"))).toContain("has stopped failing");
+    expect(JSON.stringify(world.posts.filter((it) => it.path === "/slack"))).toContain("has recovered");
   });
 
   test("would page again if it could not read the Deliveries", async () => {

@@ -57,14 +57,18 @@ test.each([
     for (const [index, seconds] of recordedDips.entries()) {
       await crash(it, { restartCount: index + 1, downMs: seconds * 1_000 });
       await it.pass(45_000);
-      const warning = "⚠️ cart 1.1.0 crashes in prod · exit code 1, 1 restart (on c2) · Cart 1.1.0 by author1";
+      const warning = "⚠️ cart 1.1.0 is crashing in prod · exit code 1, 1 restart (on c2) · Cart 1.1.0 by author1";
       if (index === 5) break;
-      expect([ofProd(it), headline(it), it.alerts]).toEqual([index === 0 ? [warning] : [], "⚠️ cart 1.1.0 crashes in prod", []]);
+      expect([ofProd(it), headline(it), it.alerts]).toEqual([
+        index === 0 ? [warning] : [],
+        "⚠️ cart 1.1.0 is crashing in prod",
+        [],
+      ]);
       if (index === 2) await it.stage.restart(0);
     }
     await crash(it, { restartCount: 7, downMs: 300_000 });
     expect([it.openAlerts(), headline(it)]).toEqual([["prod/cart"], "❌ cart 1.1.0 failed in prod"]);
-    expect(it.chat("/mattermost").map(plain)).toEqual([expect.stringContaining("is no longer healthy in prod")]);
+    expect(it.chat("/mattermost").map(plain)).toEqual([expect.stringContaining("is degraded in prod")]);
   },
 );
 
@@ -103,7 +107,7 @@ test("the guide's filter for failures keeps the warning of a crash and its end, 
   await using it = await withCartDeployed(several, { slack: shipped("slack", { when }) });
   await it.merge("Wiki 1.1.0", app("wiki", "acme/wiki:1.1.0"), 120_000);
   await crash(it, { restartCount: 2, downMs: 30_000 });
-  expect(ofProd(it)).toEqual([expect.stringMatching(/^⚠️ cart 1.1.0 crashes in prod/)]);
+  expect(ofProd(it)).toEqual([expect.stringMatching(/^⚠️ cart 1.1.0 is crashing in prod/)]);
   await it.pass(failsMs);
   expect(ofProd(it)).toEqual([expect.stringMatching(/^✅ cart /)]);
 });
@@ -115,7 +119,7 @@ test("a crash loop beside a sick app is told too", async () => {
   it.chat();
   await crash(it, { restartCount: 1, downMs: 14_000 });
   await it.pass(10_000);
-  expect([ofProd(it).length, headline(it)]).toEqual([1, "⚠️ cart 1.1.0 crashes in prod"]);
+  expect([ofProd(it).length, headline(it)]).toEqual([1, "⚠️ cart 1.1.0 is crashing in prod"]);
 });
 
 test("a crash loop that begins together with another app's outage is told, and blames no change", async () => {
@@ -125,7 +129,7 @@ test("a crash loop that begins together with another app's outage is told, and b
   // The warning waits for the other app, whose Pods may show the same fault.
   await it.pass(60_000);
   const warnings = ofProd(it);
-  expect(warnings).toEqual([expect.stringMatching(/^⚠️ cart 1.1.0 crashes in prod/)]);
+  expect(warnings).toEqual([expect.stringMatching(/^⚠️ cart 1.1.0 is crashing in prod/)]);
   expect([warnings[0]!.includes("author1"), headline(it)]).toEqual([false, expect.stringMatching(/^✅/)]);
 });
 
@@ -135,7 +139,7 @@ test("a neighbour's change is green beside the loop, and a fix leaves what was w
   await it.merge("Wiki", app("wiki", "acme/wiki:1.1.0"));
   await crash(it, { restartCount: 2, downMs: 30_000 });
   expect([headline(it), headline(it, 2)]).toEqual(
-    ["⚠️ cart 1.1.0 crashes in prod", "✅ wiki 1.1.0 is deployed to prod and staging"].map((text) =>
+    ["⚠️ cart 1.1.0 is crashing in prod", "✅ wiki 1.1.0 is deployed to prod and staging"].map((text) =>
       expect.stringContaining(text.slice(0, 24)),
     ),
   );
@@ -143,7 +147,7 @@ test("a neighbour's change is green beside the loop, and a fix leaves what was w
   await it.merge("Fix", app("cart", "acme/cart:1.1.1"), failsMs);
   expect([ofProd(it), plain(it.comment(1))]).toEqual([
     ["✅ cart 1.1.0 → 1.1.1 is deployed to prod · Fix by author3"],
-    expect.stringMatching(/What was wrong.*crashes: exit code 1/s),
+    expect.stringMatching(/Previous error.*crashes: exit code 1/s),
   ]);
 });
 
@@ -169,7 +173,7 @@ test("a fault of Pods during a rollout is posted once, and is a reply to a messa
   expect([it.chat(), it.chat("/mattermost"), it.alerts]).toEqual([[], [], []]);
   const living = it.slack.messages.map(({ threadTs, texts }) => [threadTs !== "", ...texts.map((text) => text.split("\n")[0])]);
   expect(living.filter(([, text]) => String(text).includes("prod"))).toEqual([
-    [false, "⏳ cart 1.0.0 → 1.1.l is on the way to prod", "⚠️ cart 1.0.0 → 1.1.l cannot pull its image in prod"],
+    [false, "⏳ cart 1.0.0 → 1.1.l is deploying to prod", "⚠️ cart 1.0.0 → 1.1.l cannot pull its image in prod"],
     [true, "⚠️ cart 1.0.0 → 1.1.l cannot pull its image in prod"],
   ]);
   await it.pass();

@@ -31,8 +31,8 @@ function join(it: TroubledFleet): Promise<void> {
   return it.pass(10_000).then(() => it.setPods("pay", ["c5"], "0/2", { isError: true }));
 }
 
-const unhealthy = "❌ pay 1 is no longer healthy in prod";
-const recovered = "✅ pay 1 has stopped failing in prod";
+const unhealthy = "❌ pay 1 is degraded in prod";
+const recovered = "✅ pay 1 has recovered in prod";
 
 /**
  * The rows of the guide's table "Who hears what". Each ends with a well fleet. who-hears.test.ts plays them for the presets, and
@@ -41,14 +41,14 @@ const recovered = "✅ pay 1 has stopped failing in prod";
 export const rows: Readonly<Record<string, readonly Step[]>> = {
   "clusters stop checking in": [
     [doing((it) => it.setOnline(["c2", "c3"], false), 25), [], 0],
-    [waiting(25), ["❌ Clusters c2 and c3 (prod) have stopped checking in"], 1],
-    [doing((it) => it.setOnline(["c4"], false), 50), ["❌ Cluster c4 (prod) has stopped checking in"], 1],
-    [doing((it) => it.setOnline(["c2", "c3"], true), 3), ["▶️ Clusters c2 and c3 (prod) check in again"], 0],
-    [doing((it) => it.setOnline(["c4"], true), 3), ["▶️ Cluster c4 (prod) checks in again"], 0],
+    [waiting(25), ["❌ Clusters c2 and c3 (prod) are offline"], 1],
+    [doing((it) => it.setOnline(["c4"], false), 50), ["❌ Cluster c4 (prod) is offline"], 1],
+    [doing((it) => it.setOnline(["c2", "c3"], true), 3), ["▶️ Clusters c2 and c3 (prod) are back online"], 0],
+    [doing((it) => it.setOnline(["c4"], true), 3), ["▶️ Cluster c4 (prod) is back online"], 0],
   ],
   "a cluster of dev is switched off": [
-    [doing((it) => it.setOnline(["c1"], false), 50), ["❌ Cluster c1 (dev) has stopped checking in"], 0],
-    [doing((it) => it.setOnline(["c1"], true), 3), ["▶️ Cluster c1 (dev) checks in again"], 0],
+    [doing((it) => it.setOnline(["c1"], false), 50), ["❌ Cluster c1 (dev) is offline"], 0],
+    [doing((it) => it.setOnline(["c1"], true), 3), ["▶️ Cluster c1 (dev) is back online"], 0],
   ],
   "a cluster reboots": [
     [pods(["c2"], "0/2", 1), [], 0],
@@ -61,20 +61,20 @@ export const rows: Readonly<Record<string, readonly Step[]>> = {
     [doing((it) => (it.setPods("pay", ["c2"], "all"), it.setOnline(["c2"], true)), 3), [recovered], 0],
   ],
   "a cluster with apps leaves": [
-    [doing((it) => it.fleet.removeCluster("c4"), 50), ["🗑️ Cluster c4 (prod) has left fleet-default"], 0],
+    [doing((it) => it.fleet.removeCluster("c4"), 50), ["🗑️ Cluster c4 (prod) was removed from fleet-default"], 0],
   ],
   "Fleet cannot read the repository": [
     [
       doing((it) => it.fleet.mishaps.setTokenExpired(true), 30),
-      [/^❌ Fleet cannot read \S+\/house, and sees no new commits$/],
+      [/^❌ Fleet cannot read \S+\/house and will not detect new commits$/],
       0,
     ],
-    [doing((it) => it.fleet.mishaps.setTokenExpired(false), 3), [/^▶️ Fleet reads \S+\/house again$/], 0],
+    [doing((it) => it.fleet.mishaps.setTokenExpired(false), 3), [/^▶️ Fleet can read \S+\/house again$/], 0],
   ],
-  "Fleet has not taken up the head": [
+  "Fleet has not picked up the head": [
     [
       doing((it) => (it.gitRepos.forEach(({ name }) => it.fleet.stopPolling(name)), it.raise("pay", 0)), 20),
-      [/^❌ Fleet has not taken up \w{7}, the head of main in \S+\/house$/],
+      [/^❌ Fleet has not picked up \w{7}, the head of main in \S+\/house$/],
       0,
     ],
     [
@@ -103,19 +103,19 @@ export const rows: Readonly<Record<string, readonly Step[]>> = {
   "nodes reboot in turn": [[rounds(8, pods(["c2"], "7/8", 3), pods(["c2"], "all", 1)), [], 0]],
   "an app keeps half of its Pods": [
     [doing((it) => it.setPods("pay", ["c2"], "1/2", { isError: true }), 9), [], 0],
-    [waiting(40), ["⚠️ pay 1 lacks some of its Pods in prod"], 0],
-    [pods(["c2"], "all", 12), ["✅ pay has all its Pods again in prod"], 0],
+    [waiting(40), ["⚠️ pay 1 has unavailable Pods in prod"], 0],
+    [pods(["c2"], "all", 12), ["✅ pay has all Pods available again in prod"], 0],
   ],
   "fewer serve, and that spreads behind an open alert": [
-    [pods(["c2"], "7/8", 20), ["⚠️ pay 1 lacks some of its Pods in prod"], 0],
+    [pods(["c2"], "7/8", 20), ["⚠️ pay 1 has unavailable Pods in prod"], 0],
     [pods(["c2"], "3/8", 9), [], 0],
     [waiting(3), [unhealthy], 1],
-    [doing((it) => it.setOnline(["c2"], false), 50), ["❌ Cluster c2 (prod) has stopped checking in"], 1],
+    [doing((it) => it.setOnline(["c2"], false), 50), ["❌ Cluster c2 (prod) is offline"], 1],
     [pods(["c3"], "0/8", 12), [unhealthy], 1],
     [pods(["c4"], "0/8", 12), [unhealthy], 1],
     [
       doing((it) => (it.setPods("pay", production, "all"), it.setOnline(["c2"], true)), 3),
-      ["▶️ Cluster c2 (prod) checks in again", recovered],
+      ["▶️ Cluster c2 (prod) is back online", recovered],
       0,
     ],
   ],

@@ -30,7 +30,7 @@ test("the next release costs no edit of the comment, and one that is overtaken p
   await it.merge("Four", image("acme/web:4"));
   expect([saidTo(it, 1), saidTo(it, 2)]).toEqual([
     ["✅ Deployed", "ran"],
-    ["↪️ Replaced by #3; house (web 4) is deployed", "superseded"],
+    ["↪️ Overwritten by #3; house (web 4) is deployed", "superseded"],
   ]);
   expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "success" }]);
 });
@@ -40,7 +40,7 @@ test("trouble before red is remembered over a restart", async () => {
   const { sha } = await it.merge("Wrong", image("nowhere/web:2"), 170_000);
   await it.merge("Right", image("acme/web:3"), 0);
   await it.stage.restart();
-  expect(it.rows(1)).toEqual(["↪️ Replaced by #2; house (web 3) is deployed"]);
+  expect(it.rows(1)).toEqual(["↪️ Overwritten by #2; house (web 3) is deployed"]);
   expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "failure" }]);
 });
 

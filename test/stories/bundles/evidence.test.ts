@@ -119,7 +119,7 @@ test.each([{ scope: "apps" }, {}])(
     const { sha } = await it.merge("Typo", bundles({ "apps/cart": "acme/cart:2.l" }), 50_000);
     await it.merge("Wiki", release("wiki"), 200_000);
     await it.merge("Fix", release("cart"), failsMs);
-    expect(await it.stateOn(sha)).toBe("failure: Failed, and replaced by #3");
+    expect(await it.stateOn(sha)).toBe("failure: Failed, then overwritten by #3");
   },
 );
 

@@ -138,7 +138,7 @@ function* miscalled({ verdictOf, number, apps, appsElsewhere, runs, ms }: Case):
 }
 
 function* misnamed({ row, later, keys, before, mayHaveFailed }: Case): Iterable<string> {
-  const [, number] = /(?:Reverted by|Replaced by|changed since by) #(\d+)/.exec(row) ?? [];
+  const [, number] = /(?:Reverted by|Overwritten by|changed since by) #(\d+)/.exec(row) ?? [];
   if (number === undefined) return;
   const other = later.find((it) => it.number === Number(number));
   if (other === undefined || !keysOf(other).some((it) => keys.includes(it))) yield "that one changed none of its keys";
@@ -148,8 +148,8 @@ function* misnamed({ row, later, keys, before, mayHaveFailed }: Case): Iterable<
 
 function* denied(it: Case): Iterable<string> {
   const { row, later, keys, after, isWell, mayHaveFailed } = it;
-  if (/Failed|[fF]ailing|Held up|Cannot/.test(row) && !mayHaveFailed) yield "blame: only its neighbours were in trouble";
-  if (isWell && /⏳|Cannot|Failed|[fF]ailing|Held up|not run everywhere/.test(row)) yield "silence: its bundles are at rest";
+  if (/Failed|[fF]ailing|Blocked|Cannot/.test(row) && !mayHaveFailed) yield "blame: only its neighbours were in trouble";
+  if (isWell && /⏳|Cannot|Failed|[fF]ailing|Blocked|not run everywhere/.test(row)) yield "silence: its bundles are at rest";
   const touches = (other: Merge) => keysOf(other).some((key) => keys.includes(key));
   // A change that takes back one of the same poll changes no cluster.
   if (later.some(touches) || it.merges.some((other) => other.number < it.number && it.ms - other.ms < 20_000 && touches(other)))

@@ -12,7 +12,7 @@ test("1,500 bundles are stored whole, and a change of the last one is told after
   await using it = await startEstate({ files, gitRepos: [{ name: "house", paths: ["apps"], cluster: "c1" }] });
   await it.stage.restart();
   await it.merge("Wiki", bundles({ "apps/wiki": "acme/wiki:2" }), 300_000);
-  expect(it.comment(1)).toContain("Rollout: image wiki `1.1499` → `2`\n\n");
+  expect(it.comment(1)).toContain("Image: wiki `1.1499` → `2`\n\n");
   expect(columnsOf(it.status(), "VERSION").filter((version) => version !== "-")).toHaveLength(1_500);
   expect(it.stage.histories.all[0]?.rollouts[0]?.changes).toMatchObject({ changedCount: 1 });
   const streams = (await it.stage.stored()).flatMap((document) => document.spec.streams);

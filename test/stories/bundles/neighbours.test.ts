@@ -16,7 +16,7 @@ test("a sick neighbour is a remark, while the commit's status stays red", async 
   await it.stage.restart();
   const { sha } = await it.merge("Pay", bundles({ "apps/pay": "acme/pay:2" }));
   expect(it.rows(2)).toEqual(["✅ Deployed"]);
-  expect(it.comment(2)).toMatch(/Rollout: image pay `1` → `2`\n\nℹ️ disks, which this pull request did not change/);
+  expect(it.comment(2)).toMatch(/Image: pay `1` → `2`\n\nℹ️ disks, which this pull request did not change/);
   expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "failure" }]);
   await it.merge("Break", bundles({ "apps/cart": "nowhere/cart:3" }), failsMs);
   expect([2, 3].flatMap((number) => [...it.rows(number), ...placesOf(it, number)])).toEqual([

@@ -50,7 +50,7 @@ test("a change that first runs with a later release does not name that version",
 
 test.each([
   ["apps/shop-admin", /Deployed/],
-  ["apps/shop/admin", /Failed|Held up|Waiting/],
+  ["apps/shop/admin", /Failed|Blocked|Waiting/],
 ])("shop and %s change in one poll, and only the second fails", async (folder, state) => {
   await using it = await startEstate({ files: bundles({ "apps/shop": "acme/shop:1", [folder]: "acme/admin:1" }) });
   await it.merge("Shop", bundles({ "apps/shop": "acme/shop:2" }), 0);

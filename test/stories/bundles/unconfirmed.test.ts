@@ -24,7 +24,7 @@ test("a change whose only cluster is deleted does not blame a later change", asy
   await it.merge("Cart", tags("cart", { prod: "2" }), failsMs);
   it.stage.fleet.removeCluster("c2");
   await it.pass();
-  expect(it.comment(1)).toContain("\nThe clusters that this change was for are gone, or no longer have its app.\n");
+  expect(it.comment(1)).toContain("\nThe clusters that this change targeted were removed or no longer run its app.\n");
   expect((await it.toldTo(1))[1]).toMatch(/^failure: Not confirmed: the clusters that this change was for are gone/);
 });
 
@@ -33,7 +33,7 @@ test("a change whose lines are removed before it ran", async () => {
   await it.pass(deploysMs);
   await it.merge("Limit", { "apps/cart/settings.yaml": "limit: 1\n" }, 0);
   await it.merge("Other", { "apps/cart/settings.yaml": null, ...release("cart") }, deploysMs);
-  await expectReason(it, 1, ["linesChanged", "a later change touched the same lines or files, and may have removed this change"]);
+  await expectReason(it, 1, ["linesChanged", "a later change modified the same lines or files and may have removed this change"]);
 });
 
 test("a change of a shared file that came while there was no cluster", async () => {
@@ -45,6 +45,6 @@ test("a change of a shared file that came while there was no cluster", async () 
   await it.pass();
   await expectReason(it, 2, [
     "noBundle",
-    "this change came while there was no cluster, and no Bundle is known to have its files",
+    "no cluster was targeted when this change arrived, and no Bundle is known to contain its files",
   ]);
 });

@@ -5,7 +5,7 @@ import { deploysMs } from "../stages/world.ts";
 import { payIsDeployed, release, startShop } from "./world.ts";
 import { serverAlert } from "./server-alert.ts";
 
-const advice = "Fleet does not try again by itself. Force Update or any commit does.";
+const advice = "Fleet does not retry automatically. To retry, use Force Update or push a commit.";
 const cacheFails = expect.stringMatching(
   new RegExp(`^❌ Deployments of cache are blocked in dev and prod · Fleet could not apply [^·]*\\. ${advice}$`),
 );
@@ -19,9 +19,9 @@ test.each(["versionGone", "serverDown"] as const)(
     await it.merge("Pay again", release("pay", 3), deploysMs);
     await it.stage.restart(failsMs);
     expect([it.chat(), it.openAlerts()]).toEqual([[cacheFails], [serverAlert]]);
-    const heldUp = expect.stringMatching(/^failure: Held up by cache, which Fleet cannot apply: /);
-    expect(await it.toldTo(2)).toEqual(["⚠️ cart is held up in dev and prod by cache", heldUp]);
-    expect(await it.toldTo(3)).toEqual(["⚠️ pay is held up in dev and prod by cache", heldUp]);
+    const heldUp = expect.stringMatching(/^failure: Blocked by cache, which Fleet cannot apply: /);
+    expect(await it.toldTo(2)).toEqual(["⚠️ cart is blocked in dev and prod by cache", heldUp]);
+    expect(await it.toldTo(3)).toEqual(["⚠️ pay is blocked in dev and prod by cache", heldUp]);
     expect(await it.toldTo(1)).toEqual(payIsDeployed);
     expect(it.comment(2)).toContain(advice);
     expect(it.comment(2) + it.comment(3)).not.toContain("@");
@@ -40,7 +40,7 @@ test("a change of cache itself is blamed for a version that is gone, but not for
     return [(await it.toldTo(2))[0], it.chat().join().includes("<@U2>")];
   };
   expect(await told("versionGone")).toEqual(["❌ cache failed in dev and prod", true]);
-  expect(await told("serverDown")).toEqual(["⚠️ cache is held up in dev and prod", false]);
+  expect(await told("serverDown")).toEqual(["⚠️ cache is blocked in dev and prod", false]);
 });
 
 test("status shows first that Fleet is blocked, why, and which changes wait", async () => {

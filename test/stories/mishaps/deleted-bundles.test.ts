@@ -4,7 +4,7 @@ import { deploysMs } from "../stages/world.ts";
 import { payIsDeployed, release, removal, type Shop, startShop } from "./world.ts";
 import { serverAlert } from "./server-alert.ts";
 
-const payIsDown = "❌ pay 2 is no longer healthy in dev and prod";
+const payIsDown = "❌ pay 2 is degraded in dev and prod";
 
 test.each(["a forced sync", "any commit"])(
   "bundle-deleted: it pages after the grace period, and %s ends that",
@@ -22,7 +22,7 @@ test.each(["a forced sync", "any commit"])(
     if (remedy === "any commit") await it.merge("Readme", { "README.md": "Hello\n" }, 0);
     else it.forceSync();
     await it.pass();
-    expect([it.chat(), it.openAlerts(), it.gauge()]).toEqual([["✅ pay 2 has stopped failing in dev and prod"], [], []]);
+    expect([it.chat(), it.openAlerts(), it.gauge()]).toEqual([["✅ pay 2 has recovered in dev and prod"], [], []]);
     expect(await it.toldTo(1)).toEqual(payIsDeployed);
   },
 );
@@ -42,7 +42,7 @@ test("a commit that removes the app after all ends the alert", async () => {
   await it.pass();
   it.chat();
   await it.merge("No pay", removal("pay"), failsMs);
-  expect([it.headlines(), it.openAlerts()]).toEqual([["🗑️ pay is uninstalled from dev and prod; the failure is over"], []]);
+  expect([it.headlines(), it.openAlerts()]).toEqual([["🗑️ pay is uninstalled from dev and prod; the failure is resolved"], []]);
 });
 
 test("while no Job can bring it back, it stays down", async () => {

@@ -19,7 +19,7 @@ test("cluster-retired: the changes that waited for a deleted cluster are deploye
   expect(it.headlines().toSorted()).toEqual([
     "✅ cart 1 → 2 is deployed to prod",
     "✅ pay 1 → 2 is deployed to prod",
-    "🗑️ Cluster c3 (prod) has left fleet-default",
+    "🗑️ Cluster c3 (prod) was removed from fleet-default",
   ]);
   expect(await it.toldTo(1)).toEqual(["✅ cart 2 is deployed to dev and prod", "success: cart 2 is deployed to dev and prod"]);
   expect(it.comment(1) + it.comment(2)).not.toContain("@");
@@ -48,7 +48,7 @@ test.each([
   await it.pass();
   expect([(await it.toldTo(1))[1], it.headlines(), it.alerts]).toEqual([
     expect.stringMatching(status),
-    ["🗑️ Cluster c2 (prod) has left fleet-default"],
+    ["🗑️ Cluster c2 (prod) was removed from fleet-default"],
     [],
   ]);
 });

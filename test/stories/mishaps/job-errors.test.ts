@@ -45,7 +45,7 @@ test.each<Case>([
 ])("%s holds up a change of %s, pages, and every output advises Force Update", async (error, change) => {
   await using it = await mergeDuring(jobErrors[error], change);
   const chat = it.chat().join();
-  expect(await it.toldTo(2)).toEqual([expect.stringMatching(/^⚠️ .* held up/), expect.stringMatching(/^failure: Held up/)]);
+  expect(await it.toldTo(2)).toEqual([expect.stringMatching(/^⚠️ .* blocked/), expect.stringMatching(/^failure: Blocked/)]);
   expect(it.openAlerts()).toEqual([serverAlert]);
   expect(chat + it.comment(2)).not.toContain("@");
   for (const text of [chat, it.comment(2), it.status().text()]) expect(text).toContain("Force Update");
@@ -75,7 +75,7 @@ test.each([
 ])("no output has the credential of %s", async (address) => {
   await using it = await mergeDuring(ofDownload(`retrieving file from "${address}": cloning ${address}: EOF`), "values");
   const said = JSON.stringify([await it.toldTo(2), it.comment(2), it.posts, it.stage.histories.all]);
-  expect(said).toMatch(/Held up.*charts\.example\.test/);
+  expect(said).toMatch(/Blocked.*charts\.example\.test/);
   expect(said).not.toContain("hunter2");
 });
 
@@ -86,7 +86,7 @@ test.each([false, true])("secret-renewed: a new Job has a new deadline (restarte
   it.chat();
   it.fleet.mishaps.renewSecret("house");
   await it.pass(failsMs);
-  expect([(await it.toldTo(2))[0], it.chat()]).toEqual([expect.stringMatching(/^⚠️ .* held up/), []]);
+  expect([(await it.toldTo(2))[0], it.chat()]).toEqual([expect.stringMatching(/^⚠️ .* blocked/), []]);
   it.setChartFault(null);
   it.fleet.mishaps.renewSecret("house");
   await it.pass(deploysMs);

@@ -42,7 +42,7 @@ function judgeBlame({ chat, changes }: Told): readonly string[] {
   return [
     ...inChat.map((it) => `an author is blamed in the chat: ${it.slice(0, 200)}`),
     ...changes.flatMap(({ comment, status }, index) =>
-      /❌|@author|held up .*by #/.test(comment) || /^failure: (?:Fleet could not|Held up by #)/.test(status)
+      /❌|@author|blocked .*by #/.test(comment) || /^failure: (?:Fleet could not|Blocked by #)/.test(status)
         ? `an author is blamed on #${index + 1}: ${status} ${comment.slice(0, 200)}`
         : [],
     ),

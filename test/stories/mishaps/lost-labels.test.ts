@@ -5,7 +5,7 @@ import { release, selecting, type Shop, startShop } from "./world.ts";
 import { bundles } from "../bundles/estate.ts";
 
 const uninstalledFrom = (cluster: string) =>
-  `🗑️ cache, cart and pay are uninstalled from ${cluster} · No longer targeted, because the cluster's labels or groups changed`;
+  `🗑️ cache, cart and pay are uninstalled from ${cluster} · No longer targeted because the cluster's labels or groups changed`;
 const loseLabel = (it: Shop, cluster: string) => it.fleet.setClusterLabels(cluster, { stag: "prod" });
 
 test("label-lost: the chat hears which apps left each cluster and why, nobody is called, and no status is written", async () => {
@@ -106,8 +106,8 @@ test.each([
 
 describe("with `untargeted: failure`, the pager calls", () => {
   test.each([
-    ["the label is back", (it: Shop) => it.fleet.setClusterLabels("c2", { stage: "prod" }), /: house has stopped failing/],
-    ["the cluster is unregistered", (it: Shop) => it.fleet.removeCluster("c2"), /: house has stopped failing/],
+    ["the label is back", (it: Shop) => it.fleet.setClusterLabels("c2", { stage: "prod" }), /: house has recovered/],
+    ["the cluster is unregistered", (it: Shop) => it.fleet.removeCluster("c2"), /: house has recovered/],
     ["the GitRepo is deleted", (it: Shop) => it.fleet.removeGitRepo("house"), /: house is no longer reported/],
     ["a day has passed", (it: Shop) => it.pass(86_400_000), /: house is no longer reported/],
   ])("once, and the alert ends when %s", async (_, act, end) => {

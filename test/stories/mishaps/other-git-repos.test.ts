@@ -102,7 +102,7 @@ test("cart is not credited with pay, which recovers by itself while cart's commi
     await it.pass();
     expect(await it.toldTo(number)).toEqual(cartIsDeployed(index + 2));
     expect(it.chat().filter((text) => text.includes("pay"))).toEqual([
-      expect.stringMatching(/^✅ pay 1 has stopped failing in [^·]*$/),
+      expect.stringMatching(/^✅ pay 1 has recovered in [^·]*$/),
     ]);
   }
 });

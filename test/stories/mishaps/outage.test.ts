@@ -45,7 +45,7 @@ describe.each(Object.entries(divisions))("pay goes down soon after its change, w
     await it.pass();
     expect([await it.blaming(), await it.toldTo(1)]).toEqual([[], payIsDeployed]);
     expect(it.comment(1)).not.toContain("@");
-    expect(it.chat()).toEqual(["❌ cart 1 and pay 2 are no longer healthy in prod"]);
+    expect(it.chat()).toEqual(["❌ cart 1 and pay 2 are degraded in prod"]);
     expect([it.openAlerts().length, it.series()]).toEqual([2, ["cart prod true down", "pay prod true down"]]);
   });
 

@@ -4,7 +4,7 @@ import { startTroubledFleet, type TroubledFleet } from "../apps/troubled-fleet.t
 
 // The agents check in every 15 minutes, last at 12:15. So c2 is silent from 13:00, unless a new agent starts.
 
-const stopped = "❌ Cluster c2 (prod) has stopped checking in";
+const stopped = "❌ Cluster c2 (prod) is offline";
 
 async function start(): Promise<TroubledFleet> {
   const it = await startTroubledFleet();

@@ -16,10 +16,10 @@ test("deleted-but-ignored: `modified: ignore` covers an edited field, but not a 
   await it.pass(60_000);
   expect(it.alerts, "within the grace period").toEqual([]);
   await it.pass();
-  expect([it.headlines(), it.openAlerts()]).toEqual([["❌ pay 2 is no longer healthy in prod"], ["/pay"]]);
+  expect([it.headlines(), it.openAlerts()]).toEqual([["❌ pay 2 is degraded in prod"], ["/pay"]]);
   changePay(it, { lacksWorkload: false });
   await it.pass();
-  expect([it.headlines(), it.openAlerts()]).toEqual([["✅ pay 2 has stopped failing in prod"], []]);
+  expect([it.headlines(), it.openAlerts()]).toEqual([["✅ pay 2 has recovered in prod"], []]);
 });
 
 test("not-owned: a resource of another owner is an edit, and pages nobody", async () => {

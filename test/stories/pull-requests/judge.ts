@@ -175,7 +175,7 @@ function* uninvolved(it: Case): Complaints {
   } else if (record.unchanged === "report") {
     if (rows.some((row) => says([row], "failed", "replaced", "unconfirmed") || (says([row], ...green) && !row.isFolded)))
       yield complaint(shown(rows));
-    const isInnocent = /^(No changes|Held up|Rolled back|Reverted|No longer deployed)/;
+    const isInnocent = /^(No changes|Blocked|Rolled back|Reverted|No longer deployed)/;
     if (onOwnHead?.state === "failure" && !isInnocent.test(onOwnHead.description))
       yield complaint(`its head has ${quoted(onOwnHead)}`);
   } else {

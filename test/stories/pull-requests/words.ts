@@ -5,12 +5,12 @@ import type { Status } from "./team-host.ts";
 const openings = {
   deployed: "✅ Deployed",
   unchanged: "➖ No changes",
-  replaced: "↪️ Replaced by ",
+  replaced: "↪️ Overwritten by ",
   reverted: "↩️ Reverted",
   rolledBack: "↩️ Rolled back",
-  rewritten: "⚠️ History was rewritten",
+  rewritten: "⚠️ No longer deployed: history was rewritten",
   unconfirmed: "⚠️ Not confirmed",
-  heldUp: "⚠️ Held up",
+  heldUp: "⚠️ Blocked",
   failed: "❌ Failed",
   inProgress: "⏳",
 } as const;
@@ -43,8 +43,9 @@ export function isChangedSince(rows: readonly Row[]): boolean {
 /** The merges that a row names after "by" or "after", by number or commit. null if it names none. */
 export function namedIn({ words }: Row, merged: readonly Merged[]): readonly Merged[] | null {
   const [, number, sha] =
-    /^\S+ (?:.*; changed since by|Reverted by|Replaced by|Held up by|Deployed, after) (?:[#!](\d+)|([\da-f]{7,}))/.exec(words) ??
-    [];
+    /^\S+ (?:.*; changed since by|Reverted by|Overwritten by|Blocked by|Deployed, after) (?:[#!](\d+)|([\da-f]{7,}))/.exec(
+      words,
+    ) ?? [];
   if (number !== undefined) return merged.filter((it) => it.number === Number(number));
   return sha === undefined ? null : merged.filter((it) => it.commits.some((commit) => commit.startsWith(sha)));
 }

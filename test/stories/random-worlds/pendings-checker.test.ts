@@ -8,7 +8,7 @@ function findings({ isHeldBack }: { isHeldBack: boolean }): readonly string[] {
   const world = doctoredWorld();
   const status = { repository: "repo0", context: contexts.status("shop0"), state: "pending" };
   vi.spyOn(world.gitHub, "latestStatuses").mockReturnValue([
-    { ...status, sha: "c", description: "Replaced by d; waiting for it" },
+    { ...status, sha: "c", description: "Replaced by d; waiting for its outcome" },
     { ...status, sha: "d", description: "0/1 clusters ready; held back by the rollout" },
   ]);
   vi.spyOn(world.objects, "uidOf").mockReturnValue("uid");

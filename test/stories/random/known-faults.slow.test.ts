@@ -43,9 +43,9 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
       await it.merge("Odd", { "apps/wiki/odd.yaml": "kind: Nothing\n" }, failsMs);
       return await it.toldTo(2);
     },
-    wrong: /Held up by #1/,
+    wrong: /Blocked by #1/,
     finding:
-      'cause: house-apps-wiki on c1: the status says "Held up by #4, which failed in the same rollout", but the app is refused',
+      'cause: house-apps-wiki on c1: the status says "Blocked by #4, which failed in the same rollout", but the app is refused',
     acts: ["#4 wrongTag wiki; 0 ms", "#6 refuse wiki; 0 ms"],
   },
   "blamed-after-a-hand-edit": {

@@ -35,7 +35,7 @@ export const knownStoryFaults = {
   },
   "held-up-by-another-broken-change": {
     kind: "apps",
-    finding: /^cause: [\w-]+-apps-([\w-]+) .* "Held up by #(\d+), which failed in the same rollout", but the app is refused$/,
+    finding: /^cause: [\w-]+-apps-([\w-]+) .* "Blocked by #(\d+), which failed in the same rollout", but the app is refused$/,
     appliesTo: (story, [app, number]) => new RegExp(`#${number} wrongTag ${app};(?:(?!\\nrest)[^])* refuse ${app};`).test(story),
   },
   "blamed-after-a-hand-edit": {
@@ -88,7 +88,7 @@ export const knownStoryFaults = {
   "uninstalled-for-a-cluster-that-left": {
     kind: "mishaps",
     finding:
-      /^an author is blamed in the chat: .*"🗑️ (\w+) is uninstalled(?: from (?:[c\d, and]+|the clusters of [\w-]+))?(?:; the failure is over)? · Raise /,
+      /^an author is blamed in the chat: .*"🗑️ (\w+) is uninstalled(?: from (?:[c\d, and]+|the clusters of [\w-]+))?(?:; the failure is resolved)? · Raise /,
     appliesTo: (story, [app]) =>
       (story.startsWith("a GitRepo for each app") ? [story] : whileBlocked(story)).some((it) => it.includes("loses its label")) &&
       story.includes(`the Bundle of ${app} is deleted`),

@@ -9,10 +9,10 @@ test("hotfix: a merge behind a broken fleet.yaml hears who holds it up, and call
   const { all, texts } = await heardIn("hotfix");
   expect([...texts("status #4 (prod)"), ...texts("comment #4"), ...texts("mention #4")]).toMatchInlineSnapshot(`
     [
-      "failure: Held up by 4f79af5, which Fleet cannot apply: invalid fleet.yaml: line 18: found character that cannot start any token",
+      "failure: Blocked by 4f79af5, which Fleet cannot apply: invalid fleet.yaml: line 18: found character that cannot start any token",
       "success: cart 1.3.0 is deployed to prod1",
-      "⚠️ cart is held up in prod by 4f79af5 ⏎ **Fleet could not apply this commit** ⏎ > invalid fleet.yaml: line 18: found character that cannot start any token",
-      "✅ cart 1.3.0 is deployed to prod ⏎ Rollout: image cart \`1.2.0\` → \`1.3.0\`",
+      "⚠️ cart is blocked in prod by 4f79af5 ⏎ **Fleet could not apply this commit** ⏎ > invalid fleet.yaml: line 18: found character that cannot start any token",
+      "✅ cart 1.3.0 is deployed to prod ⏎ Image: cart \`1.2.0\` → \`1.3.0\`",
     ]
   `);
   const meanwhile = all.filter((it) => it.second > 931 && it.second < 1_050).map((it) => it.where);
@@ -26,7 +26,7 @@ test("storm: a change that breaks five apps names them all, and a later failure 
   expect([...texts("comment #1").slice(1), texts("comment #4")[0]]).toMatchInlineSnapshot(`
     [
       "❌ cart 1.0.0, gateway 1.0.0, mailer 1.0.0 and 2 more failed in prod ⏎ Failed: cart, gateway, mailer, search, wiki ⏎ > search: Deployment.apps "search": spec.replicas: -1: must be greater than or equal to 0 (on prod1) ⏎ Rollout: ⏎ - changes \`cart\` ⏎ - changes \`gateway\` ⏎ - changes \`mailer\` ⏎ - changes \`search\` ⏎ - changes \`wiki\`",
-      "🗑️ cart, gateway, mailer and 2 more were removed from prod ⏎ **What was wrong** ⏎ > search: Deployment.apps "search": spec.replicas: -1: must be greater than or equal to 0",
+      "🗑️ cart, gateway, mailer and 2 more were removed from prod ⏎ **Previous error** ⏎ > search: Deployment.apps "search": spec.replicas: -1: must be greater than or equal to 0",
       "❌ A change to cart failed in prod ⏎ > Deployment.apps "cart": spec.template.metadata.labels: \`selector\` does not match template \`labels\` • spec.selector: field is immutable (on prod1)",
     ]
   `);
@@ -38,8 +38,8 @@ test("twostages: the changes for dev and for prod in one rollout are each told i
   const chat = texts("slack").filter((it) => /1\.3\.0|Promote/.test(it));
   expect([...texts("comment #5"), ...texts("comment #6"), ...chat]).toMatchInlineSnapshot(`
     [
-      "✅ cart 1.3.0 (set in values) is deployed to dev ⏎ Rollout: image cart \`1.2.0\` → \`1.3.0\` (set in values)",
-      "✅ cart 1.2.0 (set in values) is deployed to prod ⏎ Rollout: image cart \`1.1.0\` → \`1.2.0\` (set in values)",
+      "✅ cart 1.3.0 (set in values) is deployed to dev ⏎ Image: cart \`1.2.0\` → \`1.3.0\` (set in values)",
+      "✅ cart 1.2.0 (set in values) is deployed to prod ⏎ Image: cart \`1.1.0\` → \`1.2.0\` (set in values)",
       "✅ cart 1.2.0 → 1.3.0 (set in values) is deployed to dev · Cart 1.3.0 on dev",
       "✅ cart 1.1.0 → 1.2.0 (set in values) is deployed to prod · Promote cart 1.2.0 to prod",
     ]
@@ -51,7 +51,7 @@ test("pin: a pin that ends a failure is a rollback, and an app that returns cite
   const { texts } = await heardIn("pin");
   expect(texts("slack").slice(3)).toMatchInlineSnapshot(`
     [
-      "↩️ cart and wiki 1.1.0 → 1.0.0 were rolled back in prod to 57dd1eb; the failure is over · Cart 1.1.0 · Wiki 1.1.0",
+      "↩️ cart and wiki 1.1.0 → 1.0.0 were rolled back in prod to 57dd1eb; the failure is resolved · Cart 1.1.0 · Wiki 1.1.0",
       "✅ cart 1.0.0 → 1.1.0 is deployed to prod · Cart: one replica",
       "✅ wiki 1.0.0 → 1.1.0 is deployed to prod · Wiki 1.1.0",
     ]
@@ -88,9 +88,9 @@ test("busy: #6 was deployed, #12 keeps its text, and #23 is only about coupons",
   expect(all.filter((it) => /#6\b/.test(it.where) && /cannot be pulled|fail/i.test(it.text))).toEqual([]);
   expect(texts("status #12 (dev)")).toMatchInlineSnapshot(`
     [
-      "pending: catalog is on the way to dev1",
-      "pending: catalog v1.1.0 (set in values) is on the way to dev1: image registry.example.test/acme/shop:3.1 cannot be pulled",
-      "failure: Failed, and replaced by #15",
+      "pending: catalog is deploying to dev1",
+      "pending: catalog v1.1.0 (set in values) is deploying to dev1: image registry.example.test/acme/shop:3.1 cannot be pulled",
+      "failure: Failed, then overwritten by #15",
     ]
   `);
   expect(texts("comment #23")).toMatchInlineSnapshot(`

@@ -16,7 +16,7 @@ test("behind: a Fleet that deploys past a broken folder fails only the change th
     "▶️ Deployments of web are no longer blocked in dev",
   ]);
   expect([1, 2, 3, 4].map((it) => headlines(`comment #${it}`))).toEqual([
-    ["❌ web failed in dev", "↩️ This change of web was reverted in dev by #4"],
+    ["❌ web failed in dev", "↩️ This change to web was reverted in dev by #4"],
     [expect.stringMatching(/^✅ .*catalog .* is deployed to dev$/)],
     ["✅ search 1.1.0 is deployed to dev"],
     ["✅ web 1.0.0 is deployed to dev"],

@@ -15,7 +15,7 @@ const secondOf = ({ requests }: BesideGitea, commit: string, event: string) =>
 test("soon: a wrong tag that is corrected before it turns red is not green", async () => {
   const it = await besideGitea("soon", "history");
   expect([wordsOf(it, 1), statesOf(it, 1), wordsOf(it, 2)]).toEqual([
-    "↪️ Replaced by #2; soon (app 1.1.0) is deployed",
+    "↪️ Overwritten by #2; soon (app 1.1.0) is deployed",
     "overwritten",
     "✅ Deployed",
   ]);
@@ -42,7 +42,7 @@ test("over: a change of one overlay is no change of the other stages", async () 
   expect([1, 2, 3, 4].map((number) => wordsOf(it, number))).toEqual([
     "dev ✅ Deployed; changed since by #2",
     "dev ✅ Deployed; changed since by #4, test ✅ Deployed, prod ✅ Deployed",
-    "prod ↪️ Replaced by #5; 450bad7 is deployed",
+    "prod ↪️ Overwritten by #5; 450bad7 is deployed",
     "dev ✅ Deployed",
   ]);
   expect([3, 4].map((number) => statesOf(it, number))).toEqual(["no change,no change,overwritten", "runs,no change,no change"]);
@@ -66,7 +66,7 @@ test("deps: a wrong dependsOn is told within a minute, though no id changes", as
   expect(JSON.stringify(told.request.body)).toContain("bundle database does not exist");
   expect(told.ms - it.requests.find(({ commit }) => commit.startsWith("6a280e7"))!.ms).toBeLessThan(45_000);
   expect([1, 2, 3].map((number) => wordsOf(it, number))).toEqual([
-    "↪️ Replaced by #3; 236b41f is deployed",
+    "↪️ Overwritten by #3; 236b41f is deployed",
     "✅ Deployed, after #3",
     "✅ Deployed",
   ]);

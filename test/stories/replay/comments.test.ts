@@ -7,7 +7,7 @@ const bodiesOf = ({ requests }: BesideGitea) =>
 test('keep: a bundle and a GitRepo whose resources stay are "no longer managed"', async () => {
   const played = await besideGitea("keep");
   expect(bodiesOf(played)[0]).toContain("\nRollout: ⚠️ **stops managing `old`**");
-  expect(played.rows[2]).toEqual(["keep | ⚠️ No longer managed; its resources stay | a44e971 | 0/0"]);
+  expect(played.rows[2]).toEqual(["keep | ⚠️ No longer managed; its resources are kept | a44e971 | 0/0"]);
 });
 
 test("canary: staging comes first with its bundle, and production has no changes", async () => {

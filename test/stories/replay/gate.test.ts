@@ -25,7 +25,7 @@ test("in a real crash loop the gate names the cause once, and keeps it through t
     [
       "pending: Passes once it has been healthy on every cluster for 2m",
       "pending: Passes by 2026-12-26 05:04 UTC if 1/1 clusters stay healthy (2m)",
-      "pending: Time restarted, not ready: stg: promo-staging-app: Deployment promo-stg/web: Deployment does not have minimum availability, Available: 0/1",
+      "pending: Soak timer restarted, not ready: stg: promo-staging-app: Deployment promo-stg/web: Deployment does not have minimum availability, Available: 0/1",
       "error: Replaced by ca878c6 before it passed",
     ]
   `);
@@ -36,15 +36,15 @@ test("a real crash loop does not pass by unreadyGrace, although each of its dips
     [
       "pending: Passes once it has been healthy on every cluster for 2m",
       "pending: Passes by 2026-12-26 05:04 UTC if 1/1 clusters stay healthy (2m)",
-      "pending: Time stopped by repeated dips, not ready: stg: promo-staging-app: … Deployment does not have minimum availability, Available: 0/1",
-      "pending: Time restarted, not ready: stg: promo-staging-app: Deployment promo-stg/web: Deployment does not have minimum availability, Available: 0/1",
+      "pending: Soak timer stopped by flapping, not ready: stg: promo-staging-app: … Deployment does not have minimum availability, Available: 0/1",
+      "pending: Soak timer restarted, not ready: stg: promo-staging-app: Deployment promo-stg/web: Deployment does not have minimum availability, Available: 0/1",
       "error: Replaced by ca878c6 before it passed",
     ]
   `);
 });
 
 test("a Pod that is down for 6 s does not show: the gate's time restarts only at the next crash", () => {
-  const restarted = promo.requests.find((it) => JSON.stringify(it.request.body).includes("Time restarted"));
+  const restarted = promo.requests.find((it) => JSON.stringify(it.request.body).includes("Soak timer restarted"));
   // The Pod was down from second 1,280 of the recording to 1,286, and again from 1,336.
   expect(Math.floor((restarted?.ms ?? 0) / 10_000) * 10).toBe(1_340);
 });

@@ -82,7 +82,7 @@ describe("a chart that runs well raises no alarm", () => {
       [
         deployed("1.2.3"),
         expect.stringContaining("cannot read the repository"),
-        "shop: Fleet reads the repository again",
+        "shop: Fleet can read the repository again",
         deployed("1.3.0"),
       ],
     ],

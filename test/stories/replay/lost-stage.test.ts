@@ -83,7 +83,7 @@ test("a history that is current has no remark, unless Fleet cannot read the repo
   expect(await shownBehind([1_705, 1_705])).not.toMatch(/Fleet|not /);
   const conditions = [{ type: "GitPolling", status: "False", message: "authentication required: https://bot:pw@example.com/a" }];
   expect(await shownBehind([1_705, 1_705], { conditions })).toContain(
-    "Fleet cannot read the repository, and sees no new commits: authentication required: https://example.com/a",
+    "Fleet cannot read the repository and will not detect new commits: authentication required: https://example.com/a",
   );
 });
 

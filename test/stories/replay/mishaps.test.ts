@@ -21,8 +21,8 @@ test("chart: the server of cache's chart is down, so cache fails and holds two c
     "trigger fleet/fleet-default/chart//+1798782319",
     "resolve fleet/fleet-default/chart//+1798782319",
   ]);
-  expect(headlines(texts("comment #2"))).toEqual(["⚠️ pay is held up in prod by cache", "✅ pay 1.1.0 is deployed to prod"]);
-  expect(headlines(texts("comment #3"))).toEqual(["⚠️ cart is held up in prod by cache", "✅ cart 1.2.0 is deployed to prod"]);
+  expect(headlines(texts("comment #2"))).toEqual(["⚠️ pay is blocked in prod by cache", "✅ pay 1.1.0 is deployed to prod"]);
+  expect(headlines(texts("comment #3"))).toEqual(["⚠️ cart is blocked in prod by cache", "✅ cart 1.2.0 is deployed to prod"]);
   expect(all.filter((it) => it.where.startsWith("mention"))).toEqual([]);
 });
 
@@ -35,10 +35,8 @@ test.each([true, false])("chart: the change that ran before the forced sync stay
 test("bundle: a Bundle that was deleted by hand pages, and Force Update ends that although Fleet loses a field", async () => {
   const { all, texts } = await heard("bundle");
   expect(texts("slack").slice(2)).toEqual([
-    expect.stringMatching(
-      /^❌ pay 1\.1\.0 is no longer healthy in prod · its Bundle was deleted, although git still has it\. [^·]*$/,
-    ),
-    "✅ pay 1.1.0 has stopped failing in prod",
+    expect.stringMatching(/^❌ pay 1\.1\.0 is degraded in prod · its Bundle was deleted, although it is still in git\. [^·]*$/),
+    "✅ pay 1.1.0 has recovered in prod",
   ]);
   expect(texts("pagerduty").map((it) => it.split(" ")[0])).toEqual(["trigger", "resolve"]);
   expect(verdicts(texts("head #1 ()")).map((it) => it.split(":")[0])).toEqual(["success", "failure", "success"]);
@@ -53,7 +51,7 @@ test.each([true, false])(
     const deployed = all.findIndex((it) => it.where === "slack");
     const later = all.filter((it) => it.second > all[deployed]!.second && !it.text.startsWith("pending"));
     expect(later.map((it) => `${it.where}: ${it.text}`)).toEqual([
-      "slack: 🗑️ cart and pay are uninstalled from prod1 · No longer targeted, because the cluster's labels or groups changed",
+      "slack: 🗑️ cart and pay are uninstalled from prod1 · No longer targeted because the cluster's labels or groups changed",
     ]);
   },
 );

@@ -105,6 +105,6 @@ describe("events about the GitRepo itself", () => {
 
 test("an agent that stops checking in is reported offline once", async () => {
   expect(await reported("05b-fix-while-an-agent-is-away", ["ClusterOffline", "ClusterOnline"])).toEqual([
-    "ClusterOffline · cluster fleet-default/display-d2: offline; its agent's last check-in was on 2026-11-23 at 13:10 UTC",
+    "ClusterOffline · cluster fleet-default/display-d2: offline; last check-in on 2026-11-23 at 13:10 UTC",
   ]);
 });

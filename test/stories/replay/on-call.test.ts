@@ -39,7 +39,7 @@ test("beside a Modified app, a good change is deployed, and a deleted Deployment
   const { chat, pages } = await toldOf("duo", "prod");
   expect(chat).toContain("✅ cart 1.0.0 → 1.1.0 is deployed to prod · Cart 1.1.0");
   expect(chat).toContainEqual(
-    expect.stringMatching(/^❌ pay 1.0.0 is no longer healthy in prod · .* duo-prod\/pay is missing \(on prod1\)$/),
+    expect.stringMatching(/^❌ pay 1.0.0 is degraded in prod · .* duo-prod\/pay is missing \(on prod1\)$/),
   );
   expect(pages).toEqual(["trigger pay", "resolve pay", "trigger pay", "resolve pay"]);
 });

@@ -29,13 +29,13 @@ describe("many: six apps, each with its GitRepo", () => {
         "✅ many-cart (cart 1.0.0), many-gateway (gateway 1.0.0), many-mailer (mailer 1.0.0) and 3 more are deployed to dev and prod · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki · Begin by Kim",
         "✅ many-cart (cart 1.0.0 → 1.1.0) is deployed to dev and prod · Cart 1.1.0",
         "✅ many-cart (cart 1.1.0 → 1.2.0), many-gateway (gateway 1.0.0 → 1.2.0), many-mailer (mailer 1.0.0 → 1.2.0) and 3 more are deployed to dev and prod · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki · Rebuild all on the new base image",
-        "❌ prod1: 6 apps are no longer healthy in prod · many-cart: Deployment many-prod/cart: pods "cart-bb87d9565-zwq8j" is forbidden: exceeded quota: none, requested: pods=1, used: pods=6, limited: pods=0, Replicas: 0/1 · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki · Rebuild all on the new base image",
-        "✅ many-cart (cart 1.2.0), many-gateway (gateway 1.2.0), many-mailer (mailer 1.2.0) and 3 more have stopped failing in prod · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki",
-        "❌ Fleet cannot read acme/many, and sees no new commits · Check the GitRepo's address and Secret, and the server. authentication required: Failed to authenticate user · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki",
-        "▶️ Fleet reads acme/many again",
+        "❌ prod1: 6 apps are degraded in prod · many-cart: Deployment many-prod/cart: pods "cart-bb87d9565-zwq8j" is forbidden: exceeded quota: none, requested: pods=1, used: pods=6, limited: pods=0, Replicas: 0/1 · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki · Rebuild all on the new base image",
+        "✅ many-cart (cart 1.2.0), many-gateway (gateway 1.2.0), many-mailer (mailer 1.2.0) and 3 more have recovered in prod · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki",
+        "❌ Fleet cannot read acme/many and will not detect new commits · Check the GitRepo's URL, its Secret, and the server. authentication required: Failed to authenticate user · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki",
+        "▶️ Fleet can read acme/many again",
         "✅ many-pay (pay 1.2.0 → 1.3.0) is deployed to dev and prod · Pay 1.3.0",
         "❌ A change to many-cart, many-gateway, many-mailer and 3 more failed in dev and prod · many-cart: Deployment.apps "cart": spec.selector: field is immutable (on dev1, prod1) · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki · Label all workloads with their team",
-        "✅ many-cart, many-gateway, many-mailer and 3 more have stopped failing in dev and prod: #​4 was reverted · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki · Revert "Merge pull request 'Label all workloads with their team' (#​4) from label-all-workloads-with…",
+        "✅ many-cart, many-gateway, many-mailer and 3 more have recovered in dev and prod: #​4 was reverted · many-cart, many-gateway, many-mailer, many-pay, many-search, many-wiki · Revert "Merge pull request 'Label all workloads with their team' (#​4) from label-all-workloads-with…",
       ]
     `);
   });
@@ -62,9 +62,9 @@ describe("many: six apps, each with its GitRepo", () => {
     const versions = heard.texts("comment #4");
     for (const text of [versions.findLast((it) => it.includes("and 3 more failed")), versions.at(-1)]) {
       expect(text?.match(/field is immutable/g)).toHaveLength(1);
-      expect(text).toContain("The same cause in: many-gateway, many-mailer, many-pay, many-search, many-wiki");
+      expect(text).toContain("Same cause in: many-gateway, many-mailer, many-pay, many-search, many-wiki");
     }
-    expect(versions.at(-1)?.match(/What was wrong/g)).toHaveLength(1);
+    expect(versions.at(-1)?.match(/Previous error/g)).toHaveLength(1);
   });
 });
 

@@ -105,8 +105,8 @@ test("web: a chart in git and a tag in fleet.yaml show in the history and in the
         "web failed: chart shop 1.2.0, shop:nope (set in values), Release 1.2.0 (runs chart shop 1.1.0, shop:2 (set in values), Release 1.1.0)",
       ],
       "items": [
-        "Rollout: chart \`1.0.0\` → \`1.1.0\`, image shop \`1\` → \`2\` (set in values)",
-        "Rollout: chart \`1.1.0\` → \`1.2.0\`, image shop \`2\` → \`nope\` (set in values)",
+        "Changes: chart \`1.0.0\` → \`1.1.0\`, image shop \`1\` → \`2\` (set in values)",
+        "Changes: chart \`1.1.0\` → \`1.2.0\`, image shop \`2\` → \`nope\` (set in values)",
       ],
     }
   `);
@@ -116,7 +116,7 @@ test("web: a chart in git and a tag in fleet.yaml show in the history and in the
 test("web: no tag is shown if a Secret may override it", async () => {
   const helm = { valuesFrom: [{ secretKeyRef: { name: "values" } }] };
   const { items } = await replayed("beside-gitea/web", { ...web, spec: (name, commit) => ({ ...web.spec(name, commit), helm }) });
-  expect(items).toEqual(["Rollout: chart `1.0.0` → `1.1.0`", "Rollout: chart `1.1.0` → `1.2.0`"]);
+  expect(items).toEqual(["Changes: chart `1.0.0` → `1.1.0`", "Changes: chart `1.1.0` → `1.2.0`"]);
 });
 
 const shopCommits = ["2e490dd", "3c33bb8", "00aade1", "493d010", "0288ace", "f8c5ae2"];
@@ -151,8 +151,8 @@ test("shop: each stage's folder has its own image, and its own last change", asy
         "shop-prod deployed: shop:2, Revert "Merge pull request 'Prod: more memory' (#4) from prod-more-memory870 into main"",
       ],
       "items": [
-        "Rollout: image shop \`1\` → \`2\`",
-        "Rollout: image shop \`2\` → \`3\`",
+        "Image: shop \`1\` → \`2\`",
+        "Image: shop \`2\` → \`3\`",
       ],
     }
   `);

@@ -9,11 +9,11 @@ const statusesOf = ({ requests }: BesideGitea, commit: string) =>
 
 test("sts: the fix of a StatefulSet says that it waits behind the broken Pod, and the commit that broke it does not", async () => {
   const played = await besideGitea("sts");
-  const advice = "StatefulSet sts-stg/web: the fix may wait behind a broken Pod; delete the Pod";
+  const advice = "StatefulSet sts-stg/web: a broken Pod may be blocking the update; delete the Pod";
   expect(statusesOf(played, "ddf7c00")).toEqual([
     "Waiting for Fleet to apply this commit",
     `0/1 clusters ready, 1 updating: stg: sts-app: ${advice}`,
-    "Failing since 04:29 UTC on 26 Dec, before this commit: stg: sts-app: not ready: … the fix may wait behind a broken Pod; delete the Pod",
+    "Failing since 04:29 UTC on 26 Dec, before this commit: stg: sts-app: not ready: … a broken Pod may be blocking the update; delete the Pod",
     "Deployed to 1/1 clusters",
   ]);
   expect(statusesOf(played, "b4f5e47")).toContain(
@@ -32,7 +32,7 @@ test("shops: the long wait for edge names its last check-in, and costs no furthe
     `fleet-default/shops: 3fb88f4 is still waiting: ${wait}`,
   ]);
   expect(statusesOf(played, "3fb88f4").filter((it) => it.includes("updating"))).toEqual([
-    "2/3 clusters ready, 1 updating: edge: shops-app: the cluster has not picked the change up, or still installs it",
+    "2/3 clusters ready, 1 updating: edge: shops-app: the cluster has not picked up the change or is still installing it",
   ]);
 });
 

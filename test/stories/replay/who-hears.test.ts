@@ -6,13 +6,13 @@ test("edge: a dead cluster is heard five minutes after its last check-in, and on
   const ofClusters = all.filter((it) => it.where === "pagerduty" || /^\S+ Cluster /.test(it.text));
   expect(ofClusters.map((it) => `${Math.round(it.second / 60)} ${it.where}: ${it.text.split(" · ")[0]}`)).toMatchInlineSnapshot(`
     [
-      "7 slack: ❌ Cluster south (production) has stopped checking in",
+      "7 slack: ❌ Cluster south (production) is offline",
       "7 pagerduty: trigger fleet/fleet-default///cluster/south+1798879341",
-      "54 slack: ▶️ Cluster south (production) checks in again",
+      "54 slack: ▶️ Cluster south (production) is back online",
       "54 pagerduty: resolve fleet/fleet-default///cluster/south+1798879341",
-      "79 slack: ❌ Cluster west (production) has stopped checking in",
+      "79 slack: ❌ Cluster west (production) is offline",
       "79 pagerduty: trigger fleet/fleet-default///cluster/west+1798883672",
-      "86 slack: 🗑️ Cluster west (production) has left fleet-default",
+      "86 slack: 🗑️ Cluster west (production) was removed from fleet-default",
       "86 pagerduty: resolve fleet/fleet-default///cluster/west+1798883672",
     ]
   `);
@@ -27,6 +27,6 @@ test("many: an expired token is one message for six GitRepos, and one for its en
     expect.stringMatching(
       /^slack: ❌ Fleet cannot read acme\/many, .* · Check .*authentication required.* · many-cart, .*, many-wiki$/,
     ),
-    "slack: ▶️ Fleet reads acme/many again",
+    "slack: ▶️ Fleet can read acme/many again",
   ]);
 });

@@ -30,7 +30,7 @@ async function start(...only: readonly string[]) {
   return { ...world, fleet: world.stage.fleet, after, crash: setting(false), heal: setting(true) };
 }
 
-const down = (app: string, place: string) => `❌ ${app} 1.1 is no longer healthy ${place}`;
+const down = (app: string, place: string) => `❌ ${app} 1.1 is degraded ${place}`;
 const target = (clusterName: string, name = "") => ({ name, clusterName, matchLabels: {} });
 
 test("a lone word silences nothing on a production cluster, but a sibling's dev stays dev there", async () => {
@@ -38,7 +38,7 @@ test("a lone word silences nothing on a production cluster, but a sibling's dev 
   expect(await it.crash("workbench/editor harbour", "pipes/importer harbour", "envs/dev/wiki harbour")).toEqual([
     "trigger data-integration-pipes-importer",
     "trigger gitops-dev-workbench-editor",
-    "❌ importer 1.1 in prod, editor 1.1 in prod and wiki 1.1 in dev are no longer healthy",
+    "❌ importer 1.1 in prod, editor 1.1 in prod and wiki 1.1 in dev are degraded",
   ]);
   expect(series(it)).toEqual(["editor prod true", "importer prod true", "wiki dev false"]);
   expect(statusRows(it, "importer")).toEqual(["dev | deployed", "prod | down"]);
@@ -76,14 +76,14 @@ test("an alert outlasts the coming of a sibling, and an outage pages when the si
   const sibling = { name: "gitops-prod", path: "workbench", on: ["dock"] };
   expect(await it.after(() => addGitRepo(it, sibling))).toEqual(["✅ editor 1.1 and forge 1.1 are deployed to prod"]);
   expect([series(it), statusRows(it, "editor")]).toEqual([["editor prod true"], ["dev | down", "prod | deployed"]]);
-  expect(await it.heal(editor)).toEqual([`resolve ${key}`, "✅ editor 1.1 has stopped failing in dev"]);
+  expect(await it.heal(editor)).toEqual([`resolve ${key}`, "✅ editor 1.1 has recovered in dev"]);
   expect(await it.crash(editor)).toEqual([down("editor", "in dev")]);
   expect(await it.after(() => it.fleet.removeGitRepo("gitops-prod"))).toEqual([
     `trigger ${key}`,
     expect.stringContaining("uninstalled"),
   ]);
   expect(series(it)).toEqual(["editor prod true"]);
-  expect([await it.heal(editor), series(it)]).toEqual([[`resolve ${key}`, "✅ editor 1.1 has stopped failing in prod"], []]);
+  expect([await it.heal(editor), series(it)]).toEqual([[`resolve ${key}`, "✅ editor 1.1 has recovered in prod"], []]);
 });
 
 test("an outage under a lone word pages as soon as its cluster is labelled as production", async () => {

@@ -41,7 +41,7 @@ export const cases = {
   crash: { pod: podWith({}, crash), cause: crashes },
   memory: {
     pod: podWith({ resources: { limits: { memory: "128Mi" } } }, "sleep 1; exec tail /dev/zero"),
-    cause: /web: killed for memory, limit 128Mi/,
+    cause: /web: OOMKilled, limit 128Mi/,
   },
   init: {
     pod: { ...healthyPod, initContainers: [running("exit 3", { name: "migrate" })] },

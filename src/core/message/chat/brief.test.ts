@@ -5,9 +5,9 @@ import { type SampleChanges, sampleMessage } from "../sample-message.ts";
 const failure = { kind: "cluster", message: "no", clusters: [] } as const;
 
 test.each([
-  ["GitRepoDeploying", {}, "⏳ shop is on the way to prod"],
-  ["GitRepoWaiting", {}, "⏳ web 2.4.0 → 2.4.1 is not yet deployed to prod"],
-  ["GitRepoReady", { endsFailure: true }, "✅ web 2.4.0 → 2.4.1 is deployed to prod; the failure is over"],
+  ["GitRepoDeploying", {}, "⏳ shop is deploying to prod"],
+  ["GitRepoWaiting", {}, "⏳ web 2.4.0 → 2.4.1 is waiting to deploy to prod"],
+  ["GitRepoReady", { endsFailure: true }, "✅ web 2.4.0 → 2.4.1 is deployed to prod; the failure is resolved"],
   [
     "GitRepoReady",
     { rollout: { clusters: { offline: 1, offlineNames: ["c7"] } } },
@@ -21,9 +21,9 @@ test.each([
     { rollout: { failure: { ...failure, isOnlyModified: true, isDrift: true } } },
     "⚠️ web 2.4.1 was changed outside git in prod",
   ],
-  ["GitRepoDegraded", {}, "❌ web 2.4.1 is no longer healthy in prod"],
+  ["GitRepoDegraded", {}, "❌ web 2.4.1 is degraded in prod"],
   ["GitRepoRolledBack", {}, "↩️ shop was rolled back in prod to 1d0c3e2"],
-  ["GitRepoReadable", {}, "▶️ Fleet reads acme/shop again"],
+  ["GitRepoReadable", {}, "▶️ Fleet can read acme/shop again"],
 ] as const)("%s with %j: %s", (event, changes: SampleChanges, headline) => {
   expect(briefOf(sampleMessage(event, { target: "prod", ...changes })).headline).toBe(headline);
 });

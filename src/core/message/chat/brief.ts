@@ -27,7 +27,7 @@ export function briefOf(message: Message): Brief {
   const wholeCause = verdict === undefined ? "" : causeBelow(message, { ...verdict, ...named });
   const workload = linkOf({ title: workloadLinkTitle, url: message.rollout.workloadUrl ?? "" });
   const isTrouble = message.rollout.failure !== null || message.event === "AppWarning";
-  const board = linkOf({ title: "See it on the board", url: isTrouble ? appLink(message) : "" });
+  const board = linkOf({ title: "View on the board", url: isTrouble ? appLink(message) : "" });
   // The board's link is fitted first, because its page has all the others. It is shown last.
   const wanted = [
     ...(board.url === "" ? [] : [board]),

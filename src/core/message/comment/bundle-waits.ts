@@ -29,7 +29,7 @@ export function bundleWaits(rollout: Rollout): readonly BundleWait[] | undefined
 /**
  * The wait of a change whose lines were overwritten. The rollout's cause is not shown, because it belongs to the later change.
  */
-export const overwrittenText = "A later change has replaced this one, and is on its way";
+export const overwrittenText = "A later change overwrote this one and is deploying";
 
 function hasPodCause(reasons: readonly Reason[]): boolean {
   return reasons.some((it) => it.code === "NotReady" && isPodCause(splitHint(it.message)[0]));

@@ -45,7 +45,7 @@ export function causeNotes(rows: readonly CommentRow[], above: Above): string[] 
 }
 
 /**
- * One note: the cause, and a title unless the first line has said what happened where. The whole error follows in a folded block,
+ * One note: the cause, and a title unless the first line has said what happened where. Full error follows in a folded block,
  * if it says more than the cause.
  */
 function causeNote(shared: SharedCause, { nameOf, verdict }: Above, rowCount: number): string {
@@ -69,7 +69,7 @@ function causeNote(shared: SharedCause, { nameOf, verdict }: Above, rowCount: nu
     ...alikeNote(shared, nameOf),
     ...workloadLink(first),
     ...(advice === "" ? [] : [`${advice}\n`]),
-    ...(whole === "" ? [] : [folded("The whole error", fencedBlock(whole))]),
+    ...(whole === "" ? [] : [folded("Full error", fencedBlock(whole))]),
     ...remedyNote(rows),
   ].join("\n");
 }
@@ -105,7 +105,7 @@ export function formerCauseNotes(rows: readonly CommentRow[], { nameOf, verdict 
   const troubled = rows.filter((it) => it.formerCause);
   return sharedCauses(troubled, (it) => formText(withoutCluster(formerSentence(it)))).map((it) => {
     const cause = belowText(withSeenOn(formerSentence(it.shown[0]), it.shown.map(formerSentence)), { rows, above: verdict });
-    return ["**What was wrong**", `> ${escapeMarkdown(cause)}\n`, ...alikeNote(it, nameOf)].join("\n");
+    return ["**Previous error**", `> ${escapeMarkdown(cause)}\n`, ...alikeNote(it, nameOf)].join("\n");
   });
 }
 

@@ -41,7 +41,7 @@ test("removals come first and stand out, and versions are named if they moved", 
   expect(lists({ changes })).toMatchInlineSnapshot(`
     "Rollout:
     - 🗑️ **removes \`shop-db\`**
-    - ⚠️ **stops managing \`shop-crds\`**: its resources stay on the clusters
+    - ⚠️ **stops managing \`shop-crds\`**: its resources are kept on the clusters
     - 🗑️ **removes 1 more bundle**
     - adds \`shop-cache\`: chart \`7.0.0\`
     - changes \`shop-web\`: chart \`1.2.0\` → \`1.3.0\`, cart \`1d0c3e2\` → \`4f2a91c\`
@@ -66,7 +66,7 @@ test("a list that would only name the first line's app again is left out", () =>
 
 test("a name or version from a chart stays text", () => {
   const changes = changesOf({ added: [{ name: "a`@b", chartVersion: { before: ">=1 <2", after: "[x](y)\n# z" } }] });
-  expect(lists({ changes })).toBe("Rollout: adds a\\`@\u200Bb: chart &gt;=1 &lt;2 → \\[x\\](y) # z");
+  expect(lists({ changes })).toBe("Changes: adds a\\`@\u200Bb: chart &gt;=1 &lt;2 → \\[x\\](y) # z");
 });
 
 test("a template of the user's can name the bundles, with the targets in the Notification's order", () => {

@@ -14,15 +14,30 @@ import { shortSha } from "../sentences/names.ts";
  */
 export function changeLists(rows: readonly CommentRow[], nameOf: RowNaming): string[] {
   const listed = rows.flatMap((row) => {
-    const items = row.changes === undefined ? [] : itemsOf(row.changes);
+    if (row.changes === undefined) return [];
+    const images = listOnlyImages(row.changes);
+    const items = images.length > 0 ? [images.join(", ")] : itemsOf(row.changes);
+    const title = images.length === 0 ? "Changes" : images.length === 1 ? "Image" : "Images";
     const isShared = (row.owners?.length ?? 0) > 1 || row.sharedWith !== undefined;
     const list = items.length === 1 ? ` ${items.join()}` : items.map((it) => `\n- ${it}`).join("");
-    return items.length === 0 ? [] : [{ row, text: `${isShared ? ", together with other changes" : ""}:${list}\n` }];
+    return items.length === 0 ? [] : [{ row, title, text: `${isShared ? " (including other commits)" : ""}:${list}\n` }];
   });
-  return [...Map.groupBy(listed, (it) => it.text)].map(([text, same]) => {
-    const isPartial = same.length < rows.length;
-    return `Rollout${isPartial ? ` to ${escapeMarkdown(enumerated(same.map((it) => nameOf(it.row))))}` : ""}${text}`;
+  return [...Map.groupBy(listed, (it) => it.title + it.text).values()].flatMap((same) => {
+    const where = same.length < rows.length ? ` in ${escapeMarkdown(enumerated(same.map((it) => nameOf(it.row))))}` : "";
+    return same.slice(0, 1).map(({ title, text }) => title + where + text);
   });
+}
+
+/** `web 2.0 → 2.1` for each image, if one bundle has changed and nothing but its images has a new version; otherwise empty. */
+function listOnlyImages({ changed: [only], addedCount, changedCount, removedCount }: Changes): string[] {
+  if (only === undefined || addedCount + changedCount + removedCount > 1) return [];
+  return versions({ ...only, images: [] }) === "" ? listImages(only, "") : [];
+}
+
+function listImages({ images = [] }: BundleChange, prefix: string): string[] {
+  return images.flatMap((it) =>
+    move(`${prefix}${shortImageName(it.name)}`.trimEnd(), it, (tag) => tag).map((text) => text.trimStart() + valuesRemark(it)),
+  );
 }
 
 /** Removals come first, because they can lose data. */
@@ -55,16 +70,15 @@ function appNaming(all: readonly BundleChange[]): (change: BundleChange) => stri
 
 function removal({ keepsResources }: BundleChange, app: string): string {
   if (keepsResources !== true) return `🗑️ **removes ${app}**`;
-  return `⚠️ **stops managing ${app}**: its resources stay on the clusters`;
+  return `⚠️ **stops managing ${app}**: its resources are kept on the clusters`;
 }
 
 /** `: chart 1.2.0 → 1.3.0, image web 2.0 → 2.1, cart 1d0c3e2 → 4f2a91c`, with only the values that differ. */
-function versions({ chartVersion, images = [], sources = [] }: BundleChange): string {
+function versions(change: BundleChange): string {
+  const { chartVersion, sources = [] } = change;
   const moves = [
     ...(chartVersion === undefined ? [] : move("chart", chartVersion, (it) => it)),
-    ...images.flatMap((it) =>
-      move(`image ${shortImageName(it.name)}`.trimEnd(), it, (tag) => tag).map((text) => text + valuesRemark(it)),
-    ),
+    ...listImages(change, "image "),
     ...sources.flatMap((it) => move(it.name, it, shortSha)),
   ];
   return moves.length === 0 ? "" : `: ${moves.join(", ")}`;

@@ -26,7 +26,7 @@ test("what is equal in all rows stands once, and so does an error that differs o
     | test | ❌ Failed | 1/3 |
     | prod | ❌ Failed | 1/3 |
 
-    Rollout: image shop \`2.4.0\` → \`2.4.1\`
+    Image: shop \`2.4.0\` → \`2.4.1\`
 
     <sub>GitRepo fleet-default/platform · commit 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f · kept up to date by Signalman</sub>"
   `);

@@ -163,8 +163,8 @@ function areDistinct(clauses: readonly Clause[], placesOf: (clause: Clause) => r
 /** Some states describe only the change, and not the app: an app may run well after a revert. */
 function prefixOf({ state, previewOf }: CommentRow, leading: readonly Clause[]): string {
   if (previewOf !== undefined) return "The preview of ";
-  if (state === "replaced" && leading.every((it) => it.row.remarks?.isSuperseded !== true)) return "A part of this change of ";
-  return ["reverted", "replaced", "unconfirmed", "rewritten"].includes(state) ? "This change of " : "";
+  if (state === "replaced" && leading.every((it) => it.row.remarks?.isSuperseded !== true)) return "Part of this change to ";
+  return ["reverted", "replaced", "unconfirmed", "rewritten"].includes(state) ? "This change to " : "";
 }
 
 /** The number of clusters that the row's state is true of. It is 0 if Fleet cannot apply the commit. */
@@ -179,7 +179,7 @@ function clustersOf(row: CommentRow): string {
   return concernedCount(row) === 0 ? "" : clustersText(concernedCount(row), row.total);
 }
 
-/** `prod is in progress`. */
+/** `prod is deploying`. */
 function openText(open: readonly Clause[], all: readonly Clause[]): string {
   const isByStage = new Set(all.map((it) => it.stage)).size === all.length;
   const subjects = open.map((it) => (isByStage && cut(it.stage, limits.nameInTextMax)) || it.name);

@@ -33,7 +33,7 @@ describe("the default comment", () => {
       **2 clusters failed in shop (prod): c1, c7**
       > Deployment.apps "web": spec.selector: field is immutable
 
-      <details><summary>The whole error</summary>
+      <details><summary>Full error</summary>
 
       \`\`\`text
       Deployment.apps "web" is invalid: spec.selector: field is immutable
@@ -46,7 +46,7 @@ describe("the default comment", () => {
       | pay (prod) | ↩️ Rolled back to 1d0c3e2f4a6b8c0d2e4f6a8b0c2d4e6f8a0b2c4d | 40/40 |
       | shop (dev) | ✅ Deployed | 3/3 |
       | shop (prod) | ❌ Failed | 38/40 |
-      | shop (qa) | ⏳ In progress | 3/5, 1 offline |
+      | shop (qa) | ⏳ Deploying | 3/5, 1 offline |
 
       <sub>Namespace fleet-default · commit 4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f · kept up to date by Signalman</sub>"
     `);
@@ -88,7 +88,7 @@ describe("the default comment", () => {
   test.each([
     ["web-app: Deployment web/shop: new Pods are not ready", "web-app: Deployment web/shop: new Pods are not ready", false],
     ['web: cannot patch "web" with kind Service: no port', "web: no port", true],
-    ["", "Fleet gave no reason.", false],
+    ["", "Fleet did not report a reason.", false],
   ])("the error %j stands unfolded as %j; the whole is folded: %s", (failureMessage, cause, isFolded) => {
     const [unfolded, folded] = commentBody({ marker, rows: [{ ...failedRow, failureMessage }] }).split("<details>");
     expect(unfolded).toContain(`\n\n> ${cause} (on c1, c7)\n`);
@@ -100,7 +100,7 @@ describe("the default comment", () => {
       marker,
       rows: [row({ state: "inProgress", ready: 0, detail: waitingDetail({ opening: "0/3 clusters ready, 3 offline" }) })],
     });
-    expect(body).toContain("is not yet deployed to 3 clusters\n\n> 0/3 clusters ready, 3 offline\n");
+    expect(body).toContain("is waiting to deploy to 3 clusters\n\n> 0/3 clusters ready, 3 offline\n");
   });
 
   test("targets stand in the Notification's order, and one without changes stays beside the others", () => {
@@ -131,7 +131,7 @@ describe("untrusted text does nothing", () => {
       **Fleet could not apply this commit**
       > before \\\`\\\`\\\`\\\` &lt;/details&gt; &lt;!-- signalman:v1 uid//fleet-default:deployments/pr --&gt; @​octocat
 
-      <details><summary>The whole error</summary>
+      <details><summary>Full error</summary>
 
       \`\`\`\`\`text
       before

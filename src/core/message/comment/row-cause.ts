@@ -19,7 +19,7 @@ export function whyOf(row: CommentRow): Sentence | undefined {
   if (row.state !== "failed") return waitOf(row);
   const { bundle, message } = errorOf(row);
   const cause = bundle === "" ? causeIn(errorLine(message)) : bundleCause({ bundle, message });
-  return { opening: "", cause: cause ?? { text: "Fleet gave no reason." } };
+  return { opening: "", cause: cause ?? { text: "Fleet did not report a reason." } };
 }
 
 export function aboutApps(sentence: Sentence, row: CommentRow): Sentence {

@@ -49,7 +49,7 @@ export function rowVerdict(row: CommentRow): RowVerdict {
     case "failed":
       return failureOf(row);
     case "reverted":
-      return { kind: "reverted", rest: byText(row) + (row.isUnderWay === true ? ", which does not run everywhere yet" : "") };
+      return { kind: "reverted", rest: byText(row) + (row.isUnderWay === true ? ", which is still deploying" : "") };
     case "replaced":
       return { kind: "replaced", rest: `${byText(row)}; ${deployedInstead(row)}` };
     case "unconfirmed":
@@ -58,7 +58,7 @@ export function rowVerdict(row: CommentRow): RowVerdict {
       return { kind: "rolledBack", rest: ` to ${commitText(rolledBackTo)}` };
     case "rewritten":
       if (row.isSwitched === true) return { kind: "switched", rest: `: Fleet switched to ${commitText(rolledBackTo)}` };
-      return { kind: "rewritten", rest: `: now ${commitText(rolledBackTo)}` };
+      return { kind: "rewritten", rest: `: history was rewritten to ${commitText(rolledBackTo)}` };
     case "removed":
       return removalOf(row);
   }
@@ -80,7 +80,7 @@ function failureOf(row: CommentRow): RowVerdict {
   const { isDrift, by, detail } = row;
   if (isDrift === true) return { kind: "edited" };
   if (by !== undefined) return { kind: "heldUp", rest: byText(row) };
-  if (detail?.kind === "heldUp") return { kind: "heldUp", rest: detail.isByChange ? " by another change's failure" : "" };
+  if (detail?.kind === "heldUp") return { kind: "heldUp", rest: detail.isByChange ? " by another failed change" : "" };
   if (detail?.kind !== "standing") return { kind: "failed" };
   return standingVerdict(detail);
 }
@@ -88,7 +88,7 @@ function failureOf(row: CommentRow): RowVerdict {
 function removalOf({ detail, moves }: CommentRow): RowVerdict {
   if (moves !== undefined) return { kind: "movedOut" };
   if (detail?.kind !== "kept") return { kind: "removed" };
-  if (detail.names === undefined) return { kind: "kept", rest: "; its resources stay" };
+  if (detail.names === undefined) return { kind: "kept", rest: "; its resources are kept" };
   const kept = `; ${lowered(verdictWords.kept.label)}: ${listNames(detail.names, detail.names.length)}`;
   return { kind: "removedInPart", rest: escapeMarkdown(kept) };
 }

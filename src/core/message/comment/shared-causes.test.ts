@@ -18,7 +18,7 @@ test("errors that differ only in names share a note, and another error has its o
   expect(notesOf(failed("cart"), failed("mail", { failureMessage: "no space" }), failed("pay"), failed("wiki"))).toEqual([
     "**1 cluster failed in cart, pay and wiki: c1**",
     `> ${immutable("cart")}`,
-    "Shown for cart. The same cause in: pay, wiki",
+    "Shown for cart. Same cause in: pay, wiki",
     "**1 cluster failed in mail: c1**",
     "> no space",
   ]);
@@ -28,7 +28,7 @@ test("a shared note names the clusters of all rows, and not as the place of the 
   expect(notesOf(failed("cart"), failed("pay", { failedNames: ["c2"] }))).toEqual([
     "**2 clusters failed: c1, c2**",
     `> ${immutable("cart")}`,
-    "Shown for cart. The same cause in: pay",
+    "Shown for cart. Same cause in: pay",
   ]);
 });
 
@@ -36,10 +36,10 @@ test("what was wrong is said once for each cause", () => {
   const causes = Object.entries({ cart: immutable("cart"), mail: "no space", pay: immutable("pay") });
   const rows = causes.map(([app, formerCause]) => sampleRow({ gitRepo: `fleet-default/${app}`, state: "removed", formerCause }));
   expect(notesOf(...rows)).toEqual([
-    "**What was wrong**",
+    "**Previous error**",
     `> ${immutable("cart")}`,
-    "Shown for cart. The same cause in: pay",
-    "**What was wrong**",
+    "Shown for cart. Same cause in: pay",
+    "**Previous error**",
     "> no space",
   ]);
 });

@@ -36,5 +36,5 @@ const alikeListedMax = 20;
 export function alikeNote({ shown, alike }: SharedCause, nameOf: RowNaming): string[] {
   if (alike.length === 0) return [];
   const listed = (rows: readonly CommentRow[]) => escapeMarkdown(listNames(rows.map(nameOf), rows.length, alikeListedMax));
-  return [`Shown for ${listed(shown)}. The same cause in: ${listed(alike)}\n`];
+  return [`Shown for ${listed(shown)}. Same cause in: ${listed(alike)}\n`];
 }

@@ -72,6 +72,6 @@ export function degradedSentence(rollout: MessageRollout, naming: Naming = {}): 
 /** What to do about a failed Job whose cause may pass or is hidden; "" for any other error. `message` is Fleet's. */
 export function retryAdvice(message: string): string {
   if (isOnlyInLog(message))
-    return "The cause is in the log of the GitRepo's Job. It may be a template without quotes in a fleet.yaml.";
-  return mayPass(message) ? "Fleet does not try again by itself. Force Update or any commit does." : "";
+    return "See the log of the GitRepo's Job for the cause. It may be an unquoted template in a fleet.yaml.";
+  return mayPass(message) ? "Fleet does not retry automatically. To retry, use Force Update or push a commit." : "";
 }

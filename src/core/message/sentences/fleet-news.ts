@@ -25,27 +25,27 @@ export function fleetNewsIn(message: Message): FleetNews | undefined {
 const texts: Readonly<Partial<Record<EventType, (message: Message) => FleetNews>>> = {
   ClusterOffline: (it) => ({
     icon: "❌",
-    statement: aboutClusters(it, { one: "has stopped checking in", many: "have stopped checking in" }),
-    cause: `Last check-in at ${dayMinute(it.rollout.startedMs)}. No change arrives there, and apps may be down`,
+    statement: aboutClusters(it, { one: "is offline", many: "are offline" }),
+    cause: `Last check-in at ${dayMinute(it.rollout.startedMs)}. Changes cannot be deployed there, and apps may be down`,
     concerned: appsIn(it),
   }),
-  ClusterOnline: (it) => ({ icon: "▶️", statement: aboutClusters(it, { one: "checks in again", many: "check in again" }) }),
+  ClusterOnline: (it) => ({ icon: "▶️", statement: aboutClusters(it, { one: "is back online", many: "are back online" }) }),
   ClusterRemoved: (it) => ({
     icon: "🗑️",
-    statement: `${aboutClusters(it, { one: "has left", many: "have left" })} ${shortText(it.cluster?.namespace ?? "")}`,
-    ...(appsIn(it).count > 0 && { cause: "Fleet no longer deploys these apps there, and may uninstall them" }),
+    statement: `${aboutClusters(it, { one: "was removed from", many: "were removed from" })} ${shortText(it.cluster?.namespace ?? "")}`,
+    ...(appsIn(it).count > 0 && { cause: "Fleet no longer deploys these apps there and may uninstall them" }),
     concerned: appsIn(it),
   }),
   GitRepoUnreadable: (it) => ({
     icon: "❌",
-    statement: `Fleet cannot read ${repositoryOf(it)}, and sees no new ${termsOf(it.gitRepo.name).commit}s`,
-    cause: `Check the ${termsOf(it.gitRepo.name).source}'s address and Secret, and the server. ${errorOf(it)}`.trim(),
+    statement: `Fleet cannot read ${repositoryOf(it)} and will not detect new ${termsOf(it.gitRepo.name).commit}s`,
+    cause: `Check the ${termsOf(it.gitRepo.name).source}'s URL, its Secret, and the server. ${errorOf(it)}`.trim(),
     concerned: gitReposIn(it),
   }),
-  GitRepoReadable: (it) => ({ icon: "▶️", statement: `Fleet reads ${repositoryOf(it)} again` }),
+  GitRepoReadable: (it) => ({ icon: "▶️", statement: `Fleet can read ${repositoryOf(it)} again` }),
   GitRepoBehind: (it) => ({
     icon: "❌",
-    statement: `Fleet has not taken up ${shortSha(it.commit)}, the head of ${branchOf(it)}`,
+    statement: `Fleet has not picked up ${shortSha(it.commit)}, the head of ${branchOf(it)}`,
     cause: `Since ${dayMinute(it.rollout.startedMs)}, ${errorOf(it)}`,
     concerned: gitReposIn(it),
   }),
@@ -53,12 +53,12 @@ const texts: Readonly<Partial<Record<EventType, (message: Message) => FleetNews>
     icon: "▶️",
     statement:
       it.gitRepo.revision === ""
-        ? `Fleet follows ${branchOf(it)} again, and has seen ${shortSha(it.commit)}`
-        : `${shortText(it.gitRepo.name)} is no longer behind a branch: it is pinned to a revision`,
+        ? `Fleet has caught up with ${branchOf(it)} at ${shortSha(it.commit)}`
+        : `${shortText(it.gitRepo.name)} is no longer behind: it is now pinned to a revision`,
   }),
 };
 
-/** `Clusters north and south (prod) have stopped checking in`. */
+/** `Clusters north and south (prod) are offline`. */
 function aboutClusters({ cluster, joined, stages = [] }: Message, verb: { one: string; many: string }): string {
   const names = (joined?.subjects ?? [cluster?.name ?? ""]).map(shortText);
   const stageNames = stages.flatMap((it) => (it.name === "" ? [] : shortText(it.name)));

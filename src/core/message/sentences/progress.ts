@@ -23,7 +23,7 @@ export function progress(rollout: MessageRollout, { source, commit } = gitTerms)
   const why = reason && { cause: causeOf(reason) };
   if (isAllReady(clusters) && isConfirming(rollout)) return allReady(rollout, "confirming");
   if (has("BranchAndRevision"))
-    return { opening: "The GitRepo sets both branch and revision, so what runs is not known; set only one" };
+    return { opening: "The GitRepo sets both branch and revision, so the deployed commit is unknown; set only one" };
   if (has("AwaitingVersion")) return { opening: "Waiting for Fleet's next poll to choose a version of the chart" };
   if (has("BundlesElsewhere")) return { opening: elsewhereTexts[source] };
   if (awaitsApply(rollout)) return { opening: `Waiting for Fleet to apply this ${commit}`, ...(has("NotAccepted") && why) };
@@ -51,8 +51,8 @@ function countedSentence(rollout: MessageRollout, reason: Reason | undefined): S
 }
 
 const elsewhereTexts = {
-  GitRepo: "Bundles stay in another shard until the next commit or forced sync",
-  HelmOp: "the Bundle is not seen: it was deleted, or is in another shard",
+  GitRepo: "Bundles remain in another shard until the next commit or forced sync",
+  HelmOp: "Bundle not found: it was deleted or is in another shard",
 } as const;
 
 function allReady(rollout: MessageRollout, next: string): Sentence {
@@ -99,7 +99,7 @@ export function offlineText({
 }
 
 function paused(count: number): string {
-  return count === 1 ? "Paused: 1 cluster keeps what it has" : `Paused: ${count} clusters keep what they have`;
+  return count === 1 ? "Paused on 1 cluster" : `Paused on ${count} clusters`;
 }
 
 /**
@@ -144,7 +144,7 @@ const causes: Readonly<Partial<Record<ReasonCode, (reason: Reason) => Cause | un
   AwaitingAgent: ({ message }) =>
     message === "" ? undefined : { text: `last error, from before this commit: ${errorLine(message)}` },
   DependencyWait: dependencyOf,
-  OffSchedule: () => ({ text: "outside of the schedule" }),
+  OffSchedule: () => ({ text: "outside the schedule" }),
   WaitingForValues: () => ({ text: "waiting for Helm values" }),
   OutOfSync: heldBackCause,
   ContentNotCurrent: heldBackCause,

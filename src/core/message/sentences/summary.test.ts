@@ -19,22 +19,22 @@ test("every event in one line for a chat", () => {
       "fleet-default/shop: bundle shop-web on c7 runs 4f2a91c",
       "fleet-default/shop: bundle shop-web on c7 failed: Deployment.apps "web": spec.selector: field is immutable",
       "fleet-default/shop: bundle shop-web on c7 was changed outside git",
-      "cluster fleet-default/c7: offline; its agent's last check-in was on 2026-11-23 at 12:00 UTC",
-      "cluster fleet-default/c7: its agent checks in again",
-      "fleet-default/shop: Fleet cannot read the repository, and sees no new commits: authentication required: Repository not found.",
-      "fleet-default/shop: Fleet reads the repository again",
-      "fleet-default/shop: Fleet has not seen 4f2a91c, the head of main, and is behind since 2026-11-23 at 12:00 UTC: it stays on 1d0c3e2; check Fleet's webhook and its gitjob controller",
-      "fleet-default/shop: Fleet follows main again, and has seen 4f2a91c",
+      "cluster fleet-default/c7: offline; last check-in on 2026-11-23 at 12:00 UTC",
+      "cluster fleet-default/c7: back online",
+      "fleet-default/shop: Fleet cannot read the repository and will not detect new commits: authentication required: Repository not found.",
+      "fleet-default/shop: Fleet can read the repository again",
+      "fleet-default/shop: Fleet has not picked up 4f2a91c, the head of main, and has been behind since 2026-11-23 at 12:00 UTC: it is still on 1d0c3e2; check Fleet's webhook and its gitjob controller",
+      "fleet-default/shop: Fleet has caught up with main at 4f2a91c",
       "fleet-default/shop: bundle shop-web on c7 is gone",
-      "cluster fleet-default/c7: has left its workspace",
-      "fleet-default/shop: web is on the way to 40 clusters",
-      "fleet-default/shop: web 2.4.0 → 2.4.1 is not yet deployed to 9 of 40 clusters: 31/40 clusters ready, 7 updating, 2 offline: c7, c9",
+      "cluster fleet-default/c7: removed from its workspace",
+      "fleet-default/shop: web is deploying to 40 clusters",
+      "fleet-default/shop: web 2.4.0 → 2.4.1 is waiting to deploy to 9 of 40 clusters: 31/40 clusters ready, 7 updating, 2 offline: c7, c9",
       "fleet-default/shop: web 2.4.0 → 2.4.1 is deployed to 40 clusters",
       "fleet-default/shop: web 2.4.0 → 2.4.1 was rolled back on 40 clusters to 1d0c3e2",
-      "fleet-default/shop: web 2.4.0 → 2.4.1 crashes on 9 of 40 clusters: exit code 1, 2 restarts (seen on c1)",
+      "fleet-default/shop: web 2.4.0 → 2.4.1 is crashing on 9 of 40 clusters: exit code 1, 2 restarts (seen on c1)",
       "fleet-default/shop: web 2.4.0 → 2.4.1 failed on 2 of 40 clusters: Deployment.apps "web": spec.selector: field is immutable (on c1, c7)",
-      "fleet-default/shop: web 2.4.0 → 2.4.1 has stopped failing on 40 clusters",
-      "fleet-default/shop: web is uninstalled from the clusters of shop; the failure is over",
+      "fleet-default/shop: web 2.4.0 → 2.4.1 has recovered on 40 clusters",
+      "fleet-default/shop: web is uninstalled from the clusters of shop; the failure is resolved",
     ]
   `);
 });
@@ -48,7 +48,7 @@ test("the target has brackets, a commit without changes says so, a Job that fail
   ]).toMatchInlineSnapshot(`
     [
       "fleet-default/shop (prod): 4f2a91c deployed to 40/40 clusters",
-      "fleet-default/shop: 4f2a91c changes nothing; 40/40 clusters ready",
+      "fleet-default/shop: 4f2a91c has no changes; 40/40 clusters ready",
       "fleet-default/shop: 4f2a91c failed: Fleet could not apply this commit: invalid fleet.yaml: line 1: bad",
     ]
   `);

@@ -48,9 +48,9 @@ function joinedNames({ joined, appNews, apps, cluster, sharedNews }: Message): s
   return ` · ${listNames(names, appNews?.count ?? 0, joinedNamesMax)}`;
 }
 
-/** The prefix for the texts of `signalman send`, so that no reader takes a trial for a real event. */
+/** The prefix for the texts of `signalman send`, so that no reader takes a test message for a real event. */
 export function trialMark({ isTrial }: Message): string {
-  return isTrial === true ? "Trial: " : "";
+  return isTrial === true ? "Test: " : "";
 }
 
 function subject({ gitRepo, cluster, target, joined, sharedNews }: Message): string {
@@ -83,23 +83,25 @@ const sentences: Readonly<Record<Exclude<EventType, AppEvent>, (message: Message
   GitRepoRolledBack: rolledBack,
   BundleDeployed: (it) => ({ opening: `bundle ${bundleOn(it)} runs ${shortSha(it.commit)}` }),
   BundleFailed: (it) => ({ opening: `bundle ${bundleOn(it)} failed`, ...reasonOf(it) }),
-  BundleRemoved: (it) => ({ opening: `bundle ${bundleOn(it)} ${it.endsFailure === true ? "no longer fails: it " : ""}is gone` }),
+  BundleRemoved: (it) => ({
+    opening: `bundle ${bundleOn(it)} was removed${it.endsFailure === true ? "; the failure is resolved" : ""}`,
+  }),
   BundleDrifted: (it) => ({ opening: `bundle ${bundleOn(it)} ${verdictWords.edited.verb?.one}`, ...reasonOf(it) }),
-  ClusterOffline: (it) => ({ opening: `offline; its agent's last check-in was on ${isoMinute(it.rollout.startedMs)}` }),
-  ClusterOnline: () => ({ opening: "its agent checks in again" }),
-  ClusterRemoved: () => ({ opening: "has left its workspace" }),
+  ClusterOffline: (it) => ({ opening: `offline; last check-in on ${isoMinute(it.rollout.startedMs)}` }),
+  ClusterOnline: () => ({ opening: "back online" }),
+  ClusterRemoved: () => ({ opening: "removed from its workspace" }),
   GitRepoUnreadable: (it) => ({
-    opening: `Fleet cannot read the repository, and sees no new ${termsOf(it.gitRepo.name).commit}s`,
+    opening: `Fleet cannot read the repository and will not detect new ${termsOf(it.gitRepo.name).commit}s`,
     ...reasonOf(it),
   }),
-  GitRepoReadable: () => ({ opening: "Fleet reads the repository again" }),
+  GitRepoReadable: () => ({ opening: "Fleet can read the repository again" }),
   GitRepoBehind: behind,
   GitRepoCaughtUp: caughtUp,
 };
 
 function deployed({ commit, rollout }: Message): Sentence {
   const { ready, total } = rollout.clusters;
-  const outcome = rollout.changed ? `deployed to ${ready}/${total} clusters` : `changes nothing; ${countReady(rollout)}`;
+  const outcome = rollout.changed ? `deployed to ${ready}/${total} clusters` : `has no changes; ${countReady(rollout)}`;
   return { opening: `${shortSha(commit)} ${outcome}${offlineText(rollout)}` };
 }
 
@@ -113,14 +115,14 @@ function rolledBack({ commit, rolledBackTo, rollout }: Message): Sentence {
 function behind(message: Message): Sentence {
   const since = isoMinute(message.rollout.startedMs);
   return {
-    opening: `Fleet has not seen ${shortSha(message.commit)}, the head of ${branchOf(message)}, and is behind since ${since}`,
+    opening: `Fleet has not picked up ${shortSha(message.commit)}, the head of ${branchOf(message)}, and has been behind since ${since}`,
     ...reasonOf(message),
   };
 }
 
 function caughtUp(message: Message): Sentence {
-  if (message.gitRepo.revision !== "") return { opening: "no longer behind a branch: it is pinned to a revision" };
-  return { opening: `Fleet follows ${branchOf(message)} again, and has seen ${shortSha(message.commit)}` };
+  if (message.gitRepo.revision !== "") return { opening: "no longer behind: now pinned to a revision" };
+  return { opening: `Fleet has caught up with ${branchOf(message)} at ${shortSha(message.commit)}` };
 }
 
 /** The headline for a chat, without its icon, and the cause. */
@@ -133,9 +135,9 @@ function happenedToApps(message: Message): Sentence {
 
 function removed({ gitRepo, commit, endsRollout, endsFailure }: Message): string {
   const [kind, sha] = [sourceKindOf(gitRepo.name), shortSha(commit)];
-  if (endsRollout === "gitRepo") return `${kind} deleted; the rollout of ${sha} has ended`;
-  if (endsRollout === "target") return `${sha} is no longer reported here: the target is gone, or has no clusters`;
-  return endsFailure === true ? `${sha} no longer fails here: the ${kind} or the target is gone` : `${kind} deleted`;
+  if (endsRollout === "gitRepo") return `${kind} deleted; the rollout of ${sha} was canceled`;
+  if (endsRollout === "target") return `${sha} is no longer reported here: the target was removed or has no clusters`;
+  return endsFailure === true ? `${sha} is no longer failing here: the ${kind} or the target was removed` : `${kind} deleted`;
 }
 
 /**

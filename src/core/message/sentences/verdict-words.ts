@@ -1,5 +1,6 @@
 // The words of every verdict, for the comment, the status and the chat. Code decides on a verdict's kind, and takes the words from
-// here last. So any word in this table can be changed without changing anything else.
+// here last. So any word in this table can be changed without changing anything else, apart from `currentWording`
+// (delivery/stream/shown-text.ts) and docs/reference/states.md.
 
 /** What a first line says of one subject and of several, and the word before the places. */
 export interface Verb {
@@ -27,29 +28,29 @@ export const verdictWords = {
   unchanged: words("➖", "No changes", ["has no changes", "have no changes", "in"]),
 
   // It is on its way.
-  underWay: words("⏳", "In progress", ["is on the way", "are on the way", "to"]),
-  waiting: words("⏳", "Waiting", ["is not yet deployed", "are not yet deployed", "to"]),
-  overtaken: words("⏳", "Fleet went on to another commit"),
+  underWay: words("⏳", "Deploying", ["is deploying", "are deploying", "to"]),
+  waiting: words("⏳", "Waiting", ["is waiting to deploy", "are waiting to deploy", "to"]),
+  overtaken: words("⏳", "Fleet moved on to another commit"),
 
   // Its Pods show a fault. The keys are those of `PodFault`.
   image: words("⚠️", "Cannot pull its image", ["cannot pull its image", "cannot pull its image", "in"]),
   configuration: words("⚠️", "Cannot start", ["cannot start", "cannot start", "in"]),
-  memory: words("⚠️", "Runs out of memory", ["runs out of memory", "run out of memory", "in"]),
-  crash: words("⚠️", "Crashes", ["crashes", "crash", "in"]),
+  memory: words("⚠️", "Out of memory", ["is out of memory", "are out of memory", "in"]),
+  crash: words("⚠️", "Crashing", ["is crashing", "are crashing", "in"]),
   scheduling: words("⚠️", "Cannot be scheduled", ["cannot be scheduled", "cannot be scheduled", "in"]),
 
   // It ran well, and lacks some of its Pods.
-  reduced: words("⚠️", "Lacks Pods", ["lacks some of its Pods", "lack some of their Pods", "in"]),
+  reduced: words("⚠️", "Pods unavailable", ["has unavailable Pods", "have unavailable Pods", "in"]),
 
   // It has failed.
   failed: words("❌", "Failed", ["failed", "failed", "in"]),
   stillFailing: words("❌", "Still failing", ["is still failing", "are still failing", "in"]),
-  degraded: words("❌", "No longer healthy", ["is no longer healthy", "are no longer healthy", "in"]),
+  degraded: words("❌", "Degraded", ["is degraded", "are degraded", "in"]),
   edited: words("⚠️", "Changed outside git", ["was changed outside git", "were changed outside git", "in"]),
 
   // Something else has failed, or had failed before it.
   blocked: words("❌", "Deployments", ["are blocked", "are blocked", "in"]),
-  heldUp: words("⚠️", "Held up", ["is held up", "are held up", "in"]),
+  heldUp: words("⚠️", "Blocked", ["is blocked", "are blocked", "in"]),
   failing: words("⚠️", "Failing", ["is failing", "are failing", "in"]),
   failingSince: words("⚠️", "Failing", ["has been failing", "have been failing", "in"]),
   unchangedBesideFailure: words("⚠️", "No changes"),
@@ -57,19 +58,19 @@ export const verdictWords = {
   deployedBesideFailure: words("⚠️", "Change deployed"),
 
   // A failure has ended.
-  recovered: words("✅", "Recovered", ["has stopped failing", "have stopped failing", "in"]),
+  recovered: words("✅", "Recovered", ["has recovered", "have recovered", "in"]),
   backOnVersion: words("✅", "Recovered", ["is back on its previous version", "are back on their previous versions", "in"]),
-  recoveredButEdited: words("⚠️", "Recovered", ["has stopped failing", "have stopped failing", "in"]),
+  recoveredButEdited: words("⚠️", "Recovered", ["has recovered", "have recovered", "in"]),
   crashEnded: words("✅", "Recovered", ["has stopped crashing", "have stopped crashing", "in"]),
-  restored: words("✅", "Recovered", ["has all its Pods again", "have all their Pods again", "in"]),
+  restored: words("✅", "Recovered", ["has all Pods available again", "have all Pods available again", "in"]),
   unblocked: words("▶️", "Deployments", ["are no longer blocked", "are no longer blocked", "in"]),
 
   // The change is no longer there.
   reverted: words("↩️", "Reverted", ["was reverted", "were reverted", "in"]),
-  replaced: words("↪️", "Replaced", ["was replaced", "were replaced", "in"]),
+  replaced: words("↪️", "Overwritten", ["was overwritten", "were overwritten", "in"]),
   unconfirmed: words("⚠️", "Not confirmed", ["is not confirmed", "are not confirmed", "in"]),
   rolledBack: words("↩️", "Rolled back", ["was rolled back", "were rolled back", "in"]),
-  rewritten: words("⚠️", "History was rewritten"),
+  rewritten: words("⚠️", "No longer deployed"),
   switched: words("⚠️", "No longer deployed"),
 
   // The app is no longer there.

@@ -88,7 +88,7 @@ function verdictOfEvent(message: Message): AppVerdict | undefined {
 function failureEndText({ endsFailure, appNews }: Message): string {
   if (endsFailure !== true) return "";
   // An app that is only no longer reported may still fail.
-  return appNews?.removal === "unreported" ? "; its alert is closed" : "; the failure is over";
+  return appNews?.removal === "unreported" ? "; its alert is resolved" : "; the failure is resolved";
 }
 
 /** Appends `: #2 was reverted`. */

@@ -25,7 +25,7 @@ export function checkRunPage(message: Message): string {
     row("Ready", { count: clusters.ready, of: clusters.total, names: [] }),
     ...rowsOf(clusters),
     "",
-    ...(clusters.paused > 0 ? ["Some clusters are paused and keep what they have.", ""] : []),
+    ...(clusters.paused > 0 ? ["Some clusters are paused and are not updated.", ""] : []),
     ...workloadLink(message.rollout),
   ].join("\n");
   if (failure === null) return opening.trimEnd();
@@ -55,9 +55,9 @@ function row(state: string, { count, of, names }: { count: number; of: number; n
 function errorsOf({ message, clusters }: NonNullable<Message["rollout"]["failure"]>, budget: number): string {
   const errors =
     clusters.length === 0
-      ? [fencedBlock(errorBlock(message) || "Fleet gave no reason.")]
+      ? [fencedBlock(errorBlock(message) || "Fleet did not report a reason.")]
       : clusters.map((it) => {
-          const block = fencedBlock(errorBlock(it.message) || "Fleet gave no reason.");
+          const block = fencedBlock(errorBlock(it.message) || "Fleet did not report a reason.");
           return `**${nameText(it.cluster)}**, bundle ${nameText(it.bundle)}\n\n${block}`;
         });
   const shown: string[] = [];

@@ -127,7 +127,7 @@ function pendingSentence(entry: Entry, { verdict, isCurrent }: Surroundings): Se
   const { wait } = entry.state;
   const later = wait
     ? waitSentenceOf(wait)
-    : { opening: "On the way with a later commit", cause: causeIn(entry.details.cause?.text) };
+    : { opening: "Deploying with a later commit", cause: causeIn(entry.details.cause?.text) };
   if (isCurrent && !verdict.applied) return progress(verdict);
   const sentence = plainSentence(isCurrent ? progress(verdict) : later);
   const { opening, names = [], cause } = sentenceAbout(sentence, entry.details.apps);

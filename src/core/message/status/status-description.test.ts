@@ -52,12 +52,8 @@ describe("pending says what the commit waits for", () => {
   });
   test("nothing is left but paused clusters", () => {
     const clusters = { ...none, ready: 28, paused: 12, pausedNames: ["c1", "c2", "c3"] };
-    expect(pending({ clusters, waitingFor: [waiting("Paused")] })).toMatchInlineSnapshot(
-      `"pending: Paused: 12 clusters keep what they have"`,
-    );
-    expect(pending({ clusters: { ...clusters, ready: 39, paused: 1 } })).toMatchInlineSnapshot(
-      `"pending: Paused: 1 cluster keeps what it has"`,
-    );
+    expect(pending({ clusters, waitingFor: [waiting("Paused")] })).toMatchInlineSnapshot(`"pending: Paused on 12 clusters"`);
+    expect(pending({ clusters: { ...clusters, ready: 39, paused: 1 } })).toMatchInlineSnapshot(`"pending: Paused on 1 cluster"`);
   });
   test("no cluster at all", () => {
     expect(pending({ clusters: { ...none, total: 0 }, waitingFor: [waiting("NoTargets")] })).toMatchInlineSnapshot(
@@ -67,7 +63,7 @@ describe("pending says what the commit waits for", () => {
   test("the GitRepo has moved to another shard, and no Job has brought its bundles along", () => {
     const waitingFor = [waiting("JobNotSeen"), waiting("BundlesElsewhere")];
     expect(pending({ applied: false, clusters: { ...none, total: 0 }, waitingFor })).toMatchInlineSnapshot(
-      `"pending: Bundles stay in another shard until the next commit or forced sync"`,
+      `"pending: Bundles remain in another shard until the next commit or forced sync"`,
     );
   });
   test("long waits are named: dependencies, schedules, values, drift", () => {
@@ -82,7 +78,7 @@ describe("pending says what the commit waits for", () => {
     expect(texts).toMatchInlineSnapshot(`
       [
         "pending: 39/40 clusters ready, 1 updating: d2: waiting for shop-db, shop-mq",
-        "pending: 39/40 clusters ready, 1 updating: d2: outside of the schedule",
+        "pending: 39/40 clusters ready, 1 updating: d2: outside the schedule",
         "pending: 39/40 clusters ready, 1 updating: d2: waiting for Helm values",
         "pending: 39/40 clusters ready, 1 updating: d2: live resources differ",
         "pending: 39/40 clusters ready, 1 updating: d2",
@@ -162,13 +158,13 @@ test("each result of a replaced commit has its text", () => {
   );
   expect(texts).toMatchInlineSnapshot(`
     [
-      "pending: Replaced by 4f2a91c; waiting for it",
+      "pending: Replaced by 4f2a91c; waiting for its outcome",
       "success: Deployed with 4f2a91c to 40/40 clusters",
       "failure: 4f2a91c, which contains this commit, failed",
       "failure: Rolled back to 1d0c3e2 on 40/40 clusters",
-      "error: Not deployed: history was rewritten, now 4f2a91c",
+      "error: Not deployed: history was rewritten to 4f2a91c",
       "error: GitRepo deleted before this commit was deployed",
-      "pending: Replaced by 4f2a91c; more than 50 commits wait. The newest commit will show the outcome",
+      "pending: Replaced by 4f2a91c; more than 50 commits are pending. See the newest commit for the outcome",
       "error: No longer reported",
     ]
   `);

@@ -8,7 +8,7 @@ import { heldUpSentence, sharedWithText } from "../pull-request-view.ts";
 import { type Sentence, writeSentence } from "../sentences/sentence.ts";
 import { asSeenBy, isBeforeCause, standingFailureIn, withoutBlame } from "../sentences/standing-failure.ts";
 import { withoutEmoji } from "./without-emoji.ts";
-import { labelOf, verdictWords } from "../sentences/verdict-words.ts";
+import { verdictWords } from "../sentences/verdict-words.ts";
 import { deployedWithText } from "../../released/status-words.ts";
 import { lowered } from "../../text/letter-case.ts";
 import type { GitRepoCounts } from "../../verdict/rollout.ts";
@@ -59,7 +59,7 @@ export function statusDescription(message: Message): CommitState {
   }
 }
 
-/** "Held up by …" if Fleet's Job fails for this commit as it did for an earlier commit; else undefined. */
+/** "Blocked by …" if Fleet's Job fails for this commit as it did for an earlier commit; else undefined. */
 function heldUpByJob({ rollout: { failure, gitRepos } }: Message): Sentence | undefined {
   if (failure?.kind !== "job" || failure.standingSinceMs === undefined || failure.causeCommit === undefined || gitRepos)
     return undefined;
@@ -73,10 +73,10 @@ export function ownStatusOn(commit: string, { own }: Pick<Message, "own">): OwnS
 /** The status for a commit that was replaced before it settled, or is no longer reported. `message` decides its result. */
 export function resultDescription({ commit, result, hasFailed, by, reason }: CommitResult, message: Message): CommitState {
   const now = currentShortSha(message);
-  const replaced = labelOf({ kind: "replaced", rest: ` by ${now}` });
+  const replaced = `Replaced by ${now}`;
   switch (result) {
     case "waiting":
-      return commitState("pending", { opening: `${replaced}; waiting for it` });
+      return commitState("pending", { opening: `${replaced}; waiting for its outcome` });
     case "deployed":
       return commitState("success", { opening: `${deployedWithText(now)} ${onClusters(message, "to")}` });
     case "ran":
@@ -90,13 +90,13 @@ export function resultDescription({ commit, result, hasFailed, by, reason }: Com
     case "unconfirmed":
       return lostLinesStatus(result, { by: by ?? now, reason });
     case "leftBehind":
-      return commitState("failure", { opening: `Not deployed: Fleet went back to ${now}, which failed` });
+      return commitState("failure", { opening: `Not deployed: Fleet rolled back to ${now}, which failed` });
     case "rewritten":
     case "switched":
       return leftStatus(result, now);
     case "unrelated":
       return commitState("error", {
-        opening: `${replaced}; the git host does not tell whether that contains this commit`,
+        opening: `${replaced}; cannot determine whether it contains this commit`,
       });
     case "removed":
       return commitState("error", { opening: "GitRepo deleted before this commit was deployed" });
@@ -104,7 +104,7 @@ export function resultDescription({ commit, result, hasFailed, by, reason }: Com
       return commitState("success", { opening: verdictWords.switched.label });
     case "crowdedOut":
       return commitState("pending", {
-        opening: `${replaced}; more than ${limits.replacedMax} commits wait. The newest commit will show the outcome`,
+        opening: `${replaced}; more than ${limits.replacedMax} commits are pending. See the newest commit for the outcome`,
       });
     case "unreported":
       return commitState("error", { opening: verdictWords.unreported.label });
@@ -136,14 +136,14 @@ export function lostLinesStatus(
   const { reverted, failed, replaced, unconfirmed } = verdictWords;
   if (result === "reverted") return commitState("failure", { opening: `${reverted.label} by ${by}` });
   if (result === "replaced")
-    return commitState("failure", { opening: `${failed.label}, and ${lowered(replaced.label)} by ${by}` });
+    return commitState("failure", { opening: `${failed.label}, then ${lowered(replaced.label)} by ${by}` });
   return commitState("error", { opening: `${unconfirmed.label}: ${explainUnconfirmed(reason)}` });
 }
 
 /** The status of a commit that Fleet has left after a force-push, or for another branch or pin. */
 export function leftStatus(result: "rewritten" | "switched", now: string): CommitState {
   const why =
-    result === "rewritten" ? `history was rewritten, now ${now}` : `Fleet switched to ${now}, which does not contain this commit`;
+    result === "rewritten" ? `history was rewritten to ${now}` : `Fleet switched to ${now}, which does not contain this commit`;
   return commitState("error", { opening: `Not deployed: ${why}` });
 }
 

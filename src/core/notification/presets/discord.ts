@@ -21,7 +21,7 @@ export const discord: Preset = {
   description: "a message in a Discord channel",
   events: outcomeEvents,
   joins: "message",
-  group: { pattern: /^\d{1,20}$/, wanted: 'the id of a role in quotes, like "123456789012345678"' },
+  group: { pattern: /^\d{1,20}$/, wanted: 'a role ID in quotes, such as "123456789012345678"' },
   webhook: {
     // Without this, Discord answers before it has saved the message. It then reports no error, and gives no id for an edit.
     query: { wait: "true" },
@@ -34,7 +34,7 @@ export const discord: Preset = {
 
 export const discordOneMessage: Preset = {
   ...discord,
-  description: "one Discord message for each change, kept current, and another for a failure",
+  description: "one Discord message for each change, updated in place, and a new message on failure",
   events: progressEvents,
   webhook: {
     ...discord.webhook,

@@ -11,7 +11,7 @@ const body = String.raw`{
 
 export const issue: Preset = {
   service: "issue",
-  description: "an issue on Gitea or GitHub that opens on a failure and closes on the recovery",
+  description: "an issue on Gitea or GitHub that is opened on failure and closed on recovery",
   events: eventsOfTroubles((it) => it.begins === "AppFailed"),
   when: "rollout.failure != null || endsFailure",
   webhook: {

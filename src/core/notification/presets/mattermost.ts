@@ -10,10 +10,10 @@ const message = String.raw`"**{{md brief.headline}}**
 
 export const mattermost: Preset = {
   service: "mattermost",
-  description: "a message in a Mattermost channel, by an incoming webhook",
+  description: "a message in a Mattermost channel, through an incoming webhook",
   events: outcomeEvents,
   joins: "message",
-  group: { pattern: /^[\w.-]+$/, wanted: "the name of a group, like on-call" },
+  group: { pattern: /^[\w.-]+$/, wanted: "a group name, such as on-call" },
   // The user name applies only if the System Console lets integrations override it.
   webhook: { body: `{ "username": "Fleet", "text": ${message} }\n` },
   example: { urlSecretRef: { name: "mattermost", key: "url" } },
@@ -35,7 +35,7 @@ const reply = `{
 /** An incoming webhook cannot edit, so this preset needs a bot. */
 export const mattermostOneMessage: Preset = {
   ...mattermost,
-  description: "one Mattermost message for each change, kept current, and a reply for a failure",
+  description: "one Mattermost message for each change, updated in place, and a reply on failure",
   events: progressEvents,
   webhook: {
     body: post,

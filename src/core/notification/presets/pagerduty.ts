@@ -5,7 +5,7 @@ import type { Preset } from "./preset.ts";
 const harmsThatWait = harms.filter((it) => !troubles[it].pages).map((it) => `harm != "${it}"`);
 
 const briefLinks = `{{#if brief.links}}"links": [{{#each brief.links}}{ "href": "{{url}}", "text": "{{title}}" }{{#unless @last}}, {{/unless}}{{/each}}],{{/if}}`;
-const boardLinkOnly = `{{#if boardUrl}}"links": [{ "href": "{{boardUrl}}", "text": "See it on the board" }],{{/if}}`;
+const boardLinkOnly = `{{#if boardUrl}}"links": [{ "href": "{{boardUrl}}", "text": "View on the board" }],{{/if}}`;
 
 // dedup_key may never change, or the alerts that are open during an upgrade would never be resolved.
 const bodyWith = (links: string) => `{
@@ -23,7 +23,7 @@ const bodyWith = (links: string) => `{
 
 export const pagerDuty: Preset = {
   service: "pagerduty",
-  description: "an alert in PagerDuty for each failing app and for silent clusters, which resolves itself",
+  description: "a PagerDuty alert for each failing app and for offline clusters, resolved automatically",
   events: eventsOfTroubles((it) => it.pages),
   joins: "alert",
   when: `type == "ClusterOffline" || (${[...harmsThatWait, "(rollout.failure != null || endsFailure)"].join(" && ")})`,

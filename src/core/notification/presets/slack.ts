@@ -20,10 +20,10 @@ const newMessage = `${text}, "mrkdwn": false, "unfurl_links": false,
 
 export const slack: Preset = {
   service: "slack",
-  description: "a message in a Slack channel, by an incoming webhook",
+  description: "a message in a Slack channel, through an incoming webhook",
   events: outcomeEvents,
   joins: "message",
-  group: { pattern: /^S[A-Z0-9]+$/, wanted: "the id of a user group, like S0123456789", isDistinct: true },
+  group: { pattern: /^S[A-Z0-9]+$/, wanted: "a user group ID, such as S0123456789", isDistinct: true },
   webhook: {
     body: `{
   ${newMessage}
@@ -35,7 +35,7 @@ export const slack: Preset = {
 
 export const slackApi: Preset = {
   ...slack,
-  description: "a message in any Slack channel, by a bot",
+  description: "a message in any Slack channel, through a bot",
   webhook: {
     url: "https://slack.com/api/chat.postMessage",
     // Slack answers 200 even when it rejects a message.
@@ -80,7 +80,7 @@ const lostErrors = [
 
 export const slackOneMessage: Preset = {
   ...slackApi,
-  description: "one Slack message for each change, kept current, and a reply for a failure",
+  description: "one Slack message for each change, updated in place, and a reply on failure",
   events: progressEvents,
   webhook: {
     ...slackApi.webhook,

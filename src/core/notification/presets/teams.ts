@@ -40,7 +40,7 @@ const body = `{
 
 export const teams: Preset = {
   service: "teams",
-  description: "a card in Microsoft Teams, by a workflow",
+  description: "a card in Microsoft Teams, through a workflow",
   events: outcomeEvents,
   joins: "message",
   webhook: { body },

@@ -101,7 +101,7 @@ function caveatOf(changes: readonly AppChange[]): Pick<AppNews, "remark"> {
   const isInDoubt = changes.some(
     ({ event, entries }) => event === "AppDeployed" && entries.length > 1 && entries.some((it) => it.isShared),
   );
-  return isInDoubt ? { remark: "These changes came in one rollout, and some may have changed nothing here" } : {};
+  return isInDoubt ? { remark: "These changes were in the same rollout; some may not affect this app" } : {};
 }
 
 /** True if the git host has not yet said which landings changed these apps, or what they are called. */

@@ -83,8 +83,8 @@ export function endApps(state: DeliveryState, { stream, rule, reason }: Ending, 
     reason === "removed"
       ? `The ${sourceKindOf(stream.identity.gitRepoName)} was deleted`
       : rule.isFormer === true
-        ? "The configuration no longer sends it here"
-        : "The stage is gone, or has no clusters for it";
+        ? "The configuration no longer routes it to this destination"
+        : "The stage was removed or has no clusters for it";
   const changes = [...appRecords.byKey.values()]
     .filter((it) => it.record.isGone !== true)
     .map((it) => removalOf(it, { isUninstalled: reason === "removed" }))

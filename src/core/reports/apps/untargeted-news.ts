@@ -102,8 +102,8 @@ function withClusters(message: Message, clusters: readonly string[]): Message {
   const placed = { ...message, apps: { ...apps, on: namedPlaces([{ stage: unnamedStage, clusters }]) } };
   const whose = clusters.length === 1 ? "the cluster's" : "the clusters'";
   const why = `${whose} labels or groups changed`;
-  if (event === "AppRemoved") return { ...placed, appNews: { ...appNews, remark: `No longer targeted, because ${why}` } };
-  const [text, failedNames] = [`uninstalled, because ${why}`, clusters.slice(0, limits.namesInDescriptionMax)];
+  if (event === "AppRemoved") return { ...placed, appNews: { ...appNews, remark: `No longer targeted because ${why}` } };
+  const [text, failedNames] = [`uninstalled because ${why}`, clusters.slice(0, limits.namesInDescriptionMax)];
   const failure = {
     kind: "cluster",
     message: text,
@@ -140,7 +140,7 @@ export function endUntargeted(state: DeliveryState, { stream, rule, isResolved }
   const listed = [{ name: gitRepo.app?.name ?? gitRepo.name, namespace: "", bundle: identity.subject.split("/").at(-1) ?? "" }];
   const appNews = { alertKey: "", listed, count: 1, pushes: [], harm: "down" } as const;
   const ending: Pick<Message, "event" | "appNews"> = isResolved
-    ? { event: "AppRecovered", appNews: { ...appNews, remark: "Its clusters are targeted again, or no longer wanted" } }
+    ? { event: "AppRecovered", appNews: { ...appNews, remark: "Its clusters are targeted again, or were removed intentionally" } }
     : { event: "AppRemoved", appNews: { ...appNews, removal: "unreported", remark: "Its clusters were not targeted again" } };
   const isAlert = lastTold(stream)?.event !== "AppRemoved" || stream.queue.at(-1)?.endsFailure === true;
   const closing = isAlert ? { ...rule, when: null } : { ...rule, events: new Set([]) };

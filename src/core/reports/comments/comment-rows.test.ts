@@ -46,25 +46,25 @@ describe("another GitRepo's row in a pull request's comment", () => {
     [{}, "✅ Deployed c4"],
     [{ by: ["#14"] }, "✅ Deployed, after #14 c4"],
     [{ offline: { count: 1, names: ["edge"] } }, "✅ Deployed; offline: edge c4"],
-    [{ word: "changed", by: ["#14"] }, "↪️ Replaced by #14; c4 is deployed c4"],
-    [{ word: "changed", by: ["#14"], hasFailed: true }, "↪️ Replaced by #14; c4 is deployed c4"],
+    [{ word: "changed", by: ["#14"] }, "↪️ Overwritten by #14; c4 is deployed c4"],
+    [{ word: "changed", by: ["#14"], hasFailed: true }, "↪️ Overwritten by #14; c4 is deployed c4"],
     [{ word: "unconfirmed" }, "⚠️ Not confirmed c4"],
     [{ word: "reverted", by: ["#14"] }, "↩️ Reverted by #14 c4"],
-    [{ word: "reverted", by: ["#14"], isUnderWay: true }, "↩️ Reverted by #14, which does not run everywhere yet c4"],
+    [{ word: "reverted", by: ["#14"], isUnderWay: true }, "↩️ Reverted by #14, which is still deploying c4"],
     [{ word: "rolledBack", departure: { from: "c6", how: "rollback" } }, "↩️ Rolled back to c4 c6"],
-    [{ word: "rolledBack", departure: { from: "c6", how: "rewrite" } }, "⚠️ History was rewritten: now c4 c6"],
+    [{ word: "rolledBack", departure: { from: "c6", how: "rewrite" } }, "⚠️ No longer deployed: history was rewritten to c4 c6"],
     [{ word: "rolledBack", departure: { from: "c6", how: "switch" } }, "⚠️ No longer deployed: Fleet switched to c4 c6"],
-  ])("keeps the outcome %j while later commits succeed, fail or are in progress", (state, label) => {
+  ])("keeps the outcome %j while later commits succeed, fail or are deploying", (state, label) => {
     for (const latest of ["deployed", "failed", "inProgress"] as const)
       expect(labelOf(otherRow(sampleEntry(3, state), { row: row({ state: latest, commit: "c7" }) }))).toBe(label);
   });
 
   test.each<[Partial<EntryState>, CommentRow["state"], string | undefined]>([
-    [{ word: "open" }, "inProgress", "⏳ In progress c5"],
+    [{ word: "open" }, "inProgress", "⏳ Deploying c5"],
     [{ word: "open" }, "deployed", undefined],
     [{ word: "failed", sharedWith: ["#4"] }, "failed", "❌ Failed (in one rollout with #4) c5"],
-    [{ word: "failed" }, "inProgress", "⏳ c4 failed; Fleet went on to another commit c5"],
-    [{ word: "heldUp", by: ["#12"] }, "failed", "⚠️ Held up by #12 c5"],
+    [{ word: "failed" }, "inProgress", "⏳ c4 failed; Fleet moved on to another commit c5"],
+    [{ word: "heldUp", by: ["#12"] }, "failed", "⚠️ Blocked by #12 c5"],
   ])("shows the open word %j with the newest rollout, which is %s", (state, latest, label) => {
     expect(labelOf(otherRow(sampleEntry(3, state), { row: row({ state: latest, commit: "c5" }) }))).toBe(label);
   });

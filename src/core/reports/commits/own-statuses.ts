@@ -41,7 +41,7 @@ function statusOn(commit: string, sources: Sources): OwnStatus | undefined {
   const turn = journal.turns.find((it) => it.commit === commit);
   const changing = withoutUndone(entries, numberPrefixOf(rule)).filter((it) => !isIdle(it));
   if (changing.length === 0) return entries.length === 0 && turn?.change === "some" ? undefined : idleStatus(commit, sources);
-  // A release that contains the change which broke Fleet's Job shows that failure, and not "Held up".
+  // A release that contains the change which broke Fleet's Job shows that failure, and not "Blocked".
   const statuses = narrowed(changing, ({ state }) => state.word === "failed" && state.jobError !== undefined).map((it) =>
     entryStatus(it, { isCurrent: commit === rollout.key.commit }, sources),
   );

@@ -87,7 +87,7 @@ function newsOf({ rule, told }: Listener, subject: RememberedGitRepo & { head: B
   const content = { target: "", gitRepo, key: memory.key };
   const hasMoved = told !== null && !isAttemptAt(told.attempt, shown);
   if (head !== null && head.askedMs >= overdueMs(rule, subject)) {
-    const state = shown === "" ? "it has no commit yet" : `it stays on ${shortSha(shown)}`;
+    const state = shown === "" ? "it has no commit yet" : `it is still on ${shortSha(shown)}`;
     const failure = `${state}; check Fleet's webhook and its gitjob controller`;
     const message = composeNews({ ...content, event: "GitRepoBehind", startedMs: memory.behindMs, failure }, now);
     const commit = told?.event === "GitRepoBehind" && !hasMoved ? told.commit : head.sha;

@@ -82,8 +82,8 @@ function noteUnknownOriginals(state: CoreState, { rule, rollout: { gitRepo, key 
   const git = knownGitOf(state, { namespace: gitRepo.namespace, repo: gitRepo.repo, rule });
   for (const { commit, named } of git.unknownOriginals({ repository: parseRepository(gitRepo.repo), commit: key.commit })) {
     const problem =
-      `Commit ${shortSha(commit)} says that it was cherry-picked from ${printable(named)}, which is not the full SHA of a commit ` +
-      `in ${gitRepo.repo}. Pick commits that were merged there.`;
+      `Commit ${shortSha(commit)} is marked as cherry-picked from ${printable(named)}, which is not the full SHA of a commit ` +
+      `in ${gitRepo.repo}. Cherry-pick commits that were merged there.`;
     state.references.add(gitRepo.uid, { rule, problem });
   }
 }

@@ -48,24 +48,24 @@ function concernOf(state: CoreState, application: Application, now: number): Con
   const host = parseRepository(rollout.gitRepo.repo)?.host;
   const repo = `https://${host}/${source.repository}`;
   const repository = host === undefined ? null : parseRepository(repo);
-  if (repository === null) return hold(`${source.repository} is no repository on the host of the GitRepo.`);
+  if (repository === null) return hold(`${source.repository} is not a repository on the same host as the GitRepo.`);
   if (!state.repositoryPolicy({ namespace, repo }))
     return hold(
-      `namespace ${namespace} may not report to ${source.repository}. ` +
+      `namespace ${namespace} is not allowed to report to ${source.repository}. ` +
         proposeGrant({ namespace, repository: source.repository, only: "comments" }),
     );
   state.references.add(uid, { rule, repository: repositoryKey(repository) });
   const knowledge = knowledgeOf(state, { repo, branch: "", namespace, rule }, now);
   const [commit, other] = [...new Set(bundles.map((it) => it.sourceLabels?.[label]?.toLowerCase() ?? ""))].sort();
   if (commit === undefined) return rollout.phase === "ready" ? { subject, kind: "vacant", knowledge } : hold();
-  if (!isFullSha(commit)) return hold(`${printable(commit)} is not a full commit SHA. Write all 40 digits.`);
+  if (!isFullSha(commit)) return hold(`${printable(commit)} is not a full commit SHA. Use all 40 characters.`);
   if (other !== undefined && new Set(bundles.map((it) => it.commit)).size === 1)
-    return hold(`its bundles name both "${commit}" and ${printable(other)}. Give each version a source name of its own.`);
+    return hold(`its bundles specify both "${commit}" and ${printable(other)}. Use a separate source name for each version.`);
   // An unknown commit must not reach the stream: the next range of pull requests would begin there.
   const { isFound, problem } = knownGitOf(state, { namespace, repo, rule }).findCommit({ repository, commit }, now);
   if (!isFound)
     return hold(
-      problem && `${commit} cannot be read in ${source.repository}: ${problem}. Check the label, and the account's access.`,
+      problem && `${commit} cannot be read in ${source.repository}: ${problem}. Check the label and the account's permissions.`,
     );
   // Until Fleet has written the bundles, their labels are those of an earlier commit.
   const { targetBundles, key } = rollout;
@@ -90,5 +90,5 @@ function labelOf({ name }: Source): string {
 
 function complain({ references }: CoreState, { rule, rollout, label }: FollowingRule & { label: string }, why: string): void {
   const { uid, namespace, name } = rollout.gitRepo;
-  references.add(uid, { rule, problem: `Label ${label} in GitRepo ${namespace}/${name} is not followed: ${why}` });
+  references.add(uid, { rule, problem: `Label ${label} in GitRepo ${namespace}/${name} is ignored: ${why}` });
 }

@@ -5,9 +5,9 @@ import type { Remedy } from "../rollout.ts";
 
 export const remedySentences = [
   "Fleet can ignore these fields.",
-  "That suits fields that a controller owns, such as an autoscaler or a webhook.",
-  "It does not suit a person's edit: undo that, or commit it.",
-  "A path to a list covers the whole list.",
+  "Use this for fields that are managed by a controller, such as an autoscaler or a webhook.",
+  "If someone edited them manually, revert the edit or commit it instead.",
+  "A path to a list ignores the entire list.",
 ];
 export const remedyAdvice = remedySentences.join(" ");
 

@@ -17,7 +17,7 @@ interface Waiting {
 export function explainWait(reason: Reason, waiting: Waiting, alarm: Alarm): Reason {
   const statefulSet = blockedStatefulSet(reason, waiting);
   if (statefulSet !== undefined)
-    return { ...reason, code: "NotReady", message: `${statefulSet}: the fix may wait behind a broken Pod; delete the Pod` };
+    return { ...reason, code: "NotReady", message: `${statefulSet}: a broken Pod may be blocking the update; delete the Pod` };
   // A wait that no person chose is excused only while the agent has not checked in (verdict-of.ts).
   const { isExcused, isHarmless = false } = waiting.verdict;
   const isSilent = isExcused && !isHarmless && reasonCodes[waiting.assignment.health.code ?? reason.code].work !== "settings";
@@ -28,7 +28,7 @@ export function explainWait(reason: Reason, waiting: Waiting, alarm: Alarm): Rea
 
 /** A running agent picks a change up in a few seconds. But an agent that waits for a Helm hook shows nothing for longer. */
 const pickUpMs = 60_000;
-const notPickedUp = "the cluster has not picked the change up, or still installs it";
+const notPickedUp = "the cluster has not picked up the change or is still installing it";
 
 /** A report that is this much older than the new work is about a Pod that is not just starting, even if the clocks differ a little. */
 const brokenBeforeMs = 60_000;

@@ -16,8 +16,8 @@ test("only these reasons let a commit look deployed, and a poll or the settle ti
 });
 
 test.each<[ReasonCode, string]>([
-  ["BundleCommit", "the bundle still has another commit (bundle web): why"],
-  ["OutOfSync", "the rolloutStrategy holds the change back (bundle web): why"],
+  ["BundleCommit", "the bundle is still on a different commit (bundle web): why"],
+  ["OutOfSync", "the rolloutStrategy is holding back the change (bundle web): why"],
 ])("after its deadline, %s says: %s", (code, expected) => {
   expect(overdueSentence({ code, bundle: "web", cluster: "", message: "why", sinceMs: 0 })).toBe(expected);
 });

@@ -6,16 +6,16 @@ import { type ReasonCode, reasonCodes } from "./reason-codes.ts";
 /** The sentences that differ for a HelmOp, before and after the deadline. It has no Job and no branch. */
 const ofHelmOp: Readonly<Partial<Record<ReasonCode, string>>> = {
   NoCommit: "Fleet has not seen a version yet",
-  NotAccepted: "Fleet does not accept the HelmOp",
-  GenerationNotObserved: "Fleet has not looked at the HelmOp's latest change",
-  JobNotSeen: "Fleet has made no Bundle with the version",
+  NotAccepted: "Fleet rejected the HelmOp",
+  GenerationNotObserved: "Fleet has not processed the HelmOp's latest change",
+  JobNotSeen: "Fleet has not created a Bundle for the version",
   Modified: "live resources differ from the version",
-  NoBundles: "the version brought no bundles",
-  BundlesElsewhere: "the Bundle is not seen: it was deleted, or is in another shard",
+  NoBundles: "the version produced no bundles",
+  BundlesElsewhere: "Bundle not found: it was deleted or is in another shard",
   NoTargets: "no cluster matches the HelmOp",
-  BundleCommit: "the bundle still has another version",
-  BundlePartitions: "Fleet has stopped at a partition, and does not show whether the version changes this cluster",
-  ClusterCommit: "the cluster's BundleDeployment still has another version",
+  BundleCommit: "the bundle is still on a different version",
+  BundlePartitions: "Fleet has stopped at a partition and does not show whether the version changes this cluster",
+  ClusterCommit: "the cluster's BundleDeployment is still on a different version",
 };
 
 function wordsFor(code: ReasonCode, { source }: Terms): { readonly sentence: string; readonly overdue: string } {
