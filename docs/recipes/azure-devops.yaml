@@ -1,6 +1,6 @@
-# Azure DevOps: a commit status for every GitRepo in one organization (here acme), whatever its project.
-# The Secret "azure-devops" has any username, and a personal access token with the scope vso.code_status.
-# No real server was tried. docs/guide/other-hosts.md has the steps and the limits.
+# Azure DevOps: a commit status for every GitRepo in one organization (acme in this example), in any project.
+# The Secret "azure-devops" must contain any username and a personal access token with the vso.code_status scope.
+# Not tested against a real server. See docs/guide/other-hosts.md for setup and limitations.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

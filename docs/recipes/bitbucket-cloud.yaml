@@ -1,7 +1,8 @@
-# Bitbucket Cloud: a build status for every GitRepo, in the repository that it names.
-# The Secret "bitbucket" has an account's e-mail address as username, and an API token that may read repositories.
-# A key has at most 40 characters, so it is a hash. A status needs a link: you may put your board there.
-# No real server was tried. docs/guide/other-hosts.md has the steps and the limits.
+# Bitbucket Cloud: a build status for every GitRepo, in that GitRepo's repository.
+# The Secret "bitbucket" must contain the account's email address as the username, and an API token that can read repositories.
+# The status key is hashed because it is limited to 40 characters.
+# Each status requires a URL, which you can point to your board.
+# Not tested against a real server. See docs/guide/other-hosts.md for setup and limitations.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

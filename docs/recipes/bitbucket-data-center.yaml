@@ -1,7 +1,7 @@
-# Bitbucket Data Center: a build status for every GitRepo on one server (here bitbucket.example.com, twice).
-# The Secret "bitbucket" has an HTTP access token that may read the repositories.
-# A status needs a link: you may put your board there.
-# No real server was tried. docs/guide/other-hosts.md has the steps and the limits.
+# Bitbucket Data Center: a build status for every GitRepo on one server. Replace bitbucket.example.com in both URLs.
+# The Secret "bitbucket" must contain an HTTP access token that can read the repositories.
+# Each status requires a URL, which you can point to your board.
+# Not tested against a real server. See docs/guide/other-hosts.md for setup and limitations.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

@@ -1,4 +1,4 @@
-# The Secret "discord" has the URL of a channel's webhook under the key "url".
+# The Secret "discord" must contain a channel webhook URL under the key "url".
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata: { name: discord-one-message, namespace: fleet-default }

@@ -13,8 +13,8 @@
 #           with: { ref: "${{ github.event.client_payload.data.rolledBackTo || github.event.client_payload.data.commit }}" }
 #         - run: ./smoke-test
 #
-# After a rollback, "commit" is the one that was removed, and "rolledBackTo" the one that runs.
-# client_payload is the event (docs/reference/events.md) and its id. If GitHub's response is lost, an id may arrive twice.
+# After a rollback, "commit" is the commit that was rolled back, and "rolledBackTo" is the commit now deployed.
+# client_payload contains the event (docs/reference/events.md) and its ID. If GitHub's response is lost, the event can arrive twice.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

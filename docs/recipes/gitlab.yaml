@@ -1,5 +1,5 @@
-# GitLab: a status on the deployed commit, for the GitRepos of one project (here 42).
-# The Secret "gitlab" has a token with the scope api.
+# GitLab: a status on the deployed commit, for the GitRepos of one project (ID 42 in this example).
+# The Secret "gitlab" must contain a token with the api scope.
 # Only outcomes are sent, because GitLab rejects a repeated state, such as a second "running".
 apiVersion: signalman.dev/v1alpha1
 kind: Notification

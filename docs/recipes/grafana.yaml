@@ -1,5 +1,5 @@
-# Grafana: an annotation for each outcome, at the event's time (in milliseconds), however late it is delivered.
-# The Secret "grafana" has a service account token under the key "token". The account must be able to write annotations.
+# Grafana: an annotation for each outcome, at the time of the event (in milliseconds), even if delivery is delayed.
+# The Secret "grafana" must contain a service account token under the key "token". The account needs permission to write annotations.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

@@ -1,5 +1,5 @@
-# The Secret "issues" has a token under the key "token". It needs write:issue on Gitea, or "Issues: write" on GitHub.
-# The URL is Gitea's. For GitHub, write https://api.github.com/repos/acme/operations/issues.
+# The Secret "issues" must contain a token under the key "token". It needs write:issue on Gitea, or "Issues: write" on GitHub.
+# The URL below is for Gitea. For GitHub, use https://api.github.com/repos/acme/operations/issues.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata: { name: issue, namespace: fleet-default }

@@ -1,5 +1,5 @@
-# The Secret "mattermost" has a bot's token under the key "token".
-# Add the bot to the channel, and write your server and the channel's id below.
+# The Secret "mattermost" must contain a bot token under the key "token".
+# Add the bot to the channel, and set your server URL and channel ID below.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata: { name: mattermost-one-message, namespace: fleet-default }

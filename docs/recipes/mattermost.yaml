@@ -1,5 +1,5 @@
-# The Secret "mattermost" has the URL of an incoming webhook under the key "url".
-# Messages come from "Fleet" if the System Console lets integrations override user names.
+# The Secret "mattermost" must contain the URL of an incoming webhook under the key "url".
+# Messages are posted as "Fleet" if the System Console allows integrations to override usernames.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata: { name: mattermost, namespace: fleet-default }

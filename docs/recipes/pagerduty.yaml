@@ -1,4 +1,4 @@
-# The Secret "pagerduty" has the key of an "Events API v2" integration under the key "routingKey".
+# The Secret "pagerduty" must contain the key of an "Events API v2" integration under the key "routingKey".
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata: { name: pagerduty, namespace: fleet-default }

@@ -1,4 +1,4 @@
-# The Secret "slack" has a bot's token (xoxb-…, with the scope chat:write) under the key "token".
+# The Secret "slack" must contain a bot token (xoxb-…, with the chat:write scope) under the key "token".
 # Invite the bot to the channel.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification

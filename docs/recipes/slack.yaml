@@ -1,4 +1,4 @@
-# The Secret "slack" has the URL of an incoming webhook under the key "url".
+# The Secret "slack" must contain the URL of an incoming webhook under the key "url".
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata: { name: slack, namespace: fleet-default }

@@ -1,5 +1,5 @@
 # In Teams, create a workflow that starts "when a Teams webhook request is received".
-# The Secret "teams" has its URL under the key "url".
+# The Secret "teams" must contain the workflow URL under the key "url".
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata: { name: teams, namespace: fleet-default }
