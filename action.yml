@@ -1,11 +1,11 @@
-name: Check Signalman's Notifications
-description: Annotates a pull request with the problems in its Notifications. Needs no cluster and no secret.
+name: Check Signalman Notifications
+description: Validates Notifications and annotates the pull request with any problems. Does not need a cluster or secrets.
 branding:
   icon: check-circle
   color: green
 inputs:
   files:
-    description: Files and folders with Notifications, separated by spaces or newlines. The wildcards * and ? are allowed.
+    description: Files and folders that contain Notifications, separated by spaces or newlines. The wildcards * and ? are allowed.
     required: true
 runs:
   using: node24

@@ -1,7 +1,7 @@
 # GitHub App manifest (docs: github.com/settings/apps/new?manifest). It requests only the permissions that Signalman needs.
-# It has no name, because each App needs one of its own. `setup` proposes it.
-description: Reports what Rancher Fleet deployed where, as commit statuses and pull-request comments.
-# The App's home page. GitHub requires one, and shows it to readers of a check run.
+# The name is omitted because App names must be unique. `setup` suggests a name.
+description: Reports what Rancher Fleet deployed where, as commit statuses and pull request comments.
+# The App's home page. GitHub requires it and links to it from check runs.
 url: https://fleet.rancher.io
 public: false
 default_permissions:
@@ -15,5 +15,5 @@ default_permissions:
   contents: read
   metadata: read
 default_events:
-  # Hints only: Signalman works without any webhook.
+  # Optional: Signalman also works without webhooks.
   - push

@@ -56,6 +56,6 @@ export class Deadline {
 
   #abort(): void {
     this.#controller.abort();
-    for (const reject of this.#races) reject(new Error("given up"));
+    for (const reject of this.#races) reject(new Error("deadline exceeded"));
   }
 }

@@ -17,7 +17,7 @@ export async function withinDeadline<Result>(
   try {
     return await deadline.race(work(deadline));
   } catch (error) {
-    throw deadline.isOver ? new OverdueError(`given up after ${afterMs / 60_000} minutes without a result`) : error;
+    throw deadline.isOver ? new OverdueError(`aborted after ${afterMs / 60_000} minutes without a result`) : error;
   } finally {
     deadline.release();
   }

@@ -154,7 +154,7 @@ describe("statuses that cannot be written", () => {
       .reply(200, '[{"id":1,', { "content-type": "application/json" });
     expect(await apply(message("GitRepoReady", { relation: "same" }))).toMatchObject({
       kind: "retry",
-      reason: "GitHub's answer was cut off",
+      reason: "GitHub's response was truncated",
     });
     expect(under.github.world.requests).toEqual([]);
   });

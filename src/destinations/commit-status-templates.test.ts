@@ -135,7 +135,7 @@ test("a commit that shares another commit's outcome keeps the default text", asy
 });
 
 test("a context that comes out empty, or as a template, parks the message", async () => {
-  const parked = { kind: "park", code: "TemplateFailed", reason: "The template of commitStatus.context produces an empty name" };
+  const parked = { kind: "park", code: "TemplateFailed", reason: "The template in commitStatus.context produces an empty name" };
   const message = messageOf("GitRepoReady");
   expect(await applyWith({ context: "{{target.name}}" }, { message })).toEqual(parked);
   expect(await applyWith({ context: '{{"{{x}}"}}' }, { message })).toEqual(parked);

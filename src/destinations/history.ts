@@ -11,7 +11,7 @@ export const history: Destination<HistoryConfig> = {
   async apply({ message, rule, stream, instance }, { histories }, signal) {
     const place = { namespace: message.gitRepo.namespace, gitRepo: message.gitRepo.name, target: rule.target };
     const writer = hash("sha256", `${instance.name} ${stream}`, "hex").slice(0, 12);
-    if (histories === undefined) return { kind: "delivered", remark: "only run writes a history" };
+    if (histories === undefined) return { kind: "delivered", remark: "history is only written by signalman run" };
     try {
       await histories.update(place, (kept) => historyAfter(kept, { message, rule, writer }), signal);
       return { kind: "delivered" };
@@ -29,7 +29,7 @@ const remedies: Readonly<Record<number, string>> = {
 
 /** A refusal is retried and not parked, because nothing tells Signalman when a right or a CRD has come. */
 function outcomeOf({ isNamespaceGone, status, message }: KubernetesError, place: HistoryPlace): Outcome {
-  if (isNamespaceGone) return { kind: "delivered", remark: "the namespace is deleted, and its histories with it" };
+  if (isNamespaceGone) return { kind: "delivered", remark: "the namespace was deleted, including its RolloutHistories" };
   const cause = status === 404 ? "this cluster has no rollouthistories.signalman.dev" : message.replace(/\.$/, "");
   const reason = `RolloutHistory ${place.namespace}/${historyName(place)} cannot be written: ${cause}.${remedies[status] ?? ""}`;
   // A quota or an admission webhook may refuse in one namespace only, and must not slow the others.

@@ -194,7 +194,10 @@ describe("what goes wrong", () => {
     const pullRequests = await merged(3);
     under.github.shop.setConversation(pullRequests[1]!.number, state);
     const outcome = await apply({ pullRequests });
-    expect(outcome).toMatchObject({ kind: "delivered", remark: expect.stringContaining("no comment on #2: GitHub 4") as string });
+    expect(outcome).toMatchObject({
+      kind: "delivered",
+      remark: expect.stringContaining("cannot comment on #2: GitHub 4") as string,
+    });
     expect(pullRequests.map((it) => comments(it.number).length)).toEqual([1, 0, 1]);
   });
 
@@ -216,7 +219,7 @@ describe("what goes wrong", () => {
       .get(/comments/)
       .query(true)
       .reply(200, '[{"id":1,', { "content-type": "application/json" });
-    expect(await apply({ pullRequests })).toMatchObject({ kind: "retry", reason: "GitHub's answer was cut off" });
+    expect(await apply({ pullRequests })).toMatchObject({ kind: "retry", reason: "GitHub's response was truncated" });
     expect(under.github.world.requests).toEqual([]);
   });
 

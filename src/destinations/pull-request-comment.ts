@@ -56,7 +56,7 @@ export const pullRequestComment: Destination<PullRequestCommentConfig> = {
         }
         // A locked or deleted conversation will not recover, so skip it. Any other error ends the try.
         if (!isClosed) return outcome;
-        remarks.push(`no comment on ${hosted.git.numberPrefix}${pullRequest.number}: ${outcome.reason}`);
+        remarks.push(`cannot comment on ${hosted.git.numberPrefix}${pullRequest.number}: ${outcome.reason}`);
       }
       return waiting ?? { kind: "delivered", ...remarkOf(remarks) };
     } catch (error) {

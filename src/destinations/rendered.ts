@@ -12,5 +12,5 @@ export function rendered(field: string, render: () => string): string | Outcome 
 }
 
 export function templateFailed(field: string, how: string): Outcome {
-  return { kind: "park", code: "TemplateFailed", reason: `The template of ${field} ${how}` };
+  return { kind: "park", code: "TemplateFailed", reason: `The template in ${field} ${how}` };
 }

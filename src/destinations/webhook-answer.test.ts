@@ -10,7 +10,7 @@ const answer = (body: unknown, more: Partial<HttpResponse> = {}): HttpResponse =
 const refused = (reason: string, condition = deliveredWhen) => ({
   kind: "park",
   code: "Refused",
-  reason: `hooks.example.com answered 200 and refused the message: ${reason}. The response does not satisfy webhook.deliveredWhen: ${condition}`,
+  reason: `hooks.example.com returned 200 but rejected the message: ${reason}. The response does not satisfy webhook.deliveredWhen: ${condition}`,
 });
 
 describe("a destination with deliveredWhen", () => {
@@ -65,7 +65,7 @@ describe("a destination with deliveredWhen", () => {
       const outcome = await outcomeOf({ deliveredWhen }, { answer: answer({ ok: false, error }) });
       expect(outcome).toMatchObject({
         kind: "retry",
-        reason: `hooks.example.com answered 200 with the temporary error ${error}`,
+        reason: `hooks.example.com returned 200 with the temporary error ${error}`,
       });
       expect("isTooFast" in outcome).toBe(error.startsWith("rate"));
     },
@@ -84,7 +84,7 @@ describe("a destination with deliveredWhen", () => {
 
 test("outside a trial, nothing of a refusal's body is shown", async () => {
   expect(await outcomeOf({}, { answer: answer({ error: "for Signalman alone" }, { status: 400 }) })).toMatchObject({
-    reason: "hooks.example.com answered 400. Check which body and headers the receiver expects.",
+    reason: "hooks.example.com returned 400. Check which body and headers the receiver expects.",
   });
 });
 

@@ -37,7 +37,7 @@ export function answerOutcome(config: WebhookConfig, response: HttpResponse, { r
   // The status says that the receiver has the message. Each retry would post it again, and get the same answer.
   if (response.unreadable !== undefined)
     return { kind: "delivered", remark: `webhook.deliveredWhen was not checked: ${response.unreadable}` };
-  const answered = `${receiver} answered ${response.status}`;
+  const answered = `${receiver} returned ${response.status}`;
   if (response.isBrokenOff === true) return { kind: "unknown", reason: `${answered}, but the response body is incomplete` };
   const answer = jsonOrText(response.body);
   const result = expressionOf(config, deliveredWhen).ask({ answer });
@@ -49,7 +49,7 @@ export function answerOutcome(config: WebhookConfig, response: HttpResponse, { r
   return {
     kind: "park",
     code: "Refused",
-    reason: `${answered} and refused the message: ${reason || (result.kind === "no" ? "no reason given" : lacking)}. The response does not satisfy webhook.deliveredWhen: ${deliveredWhen}`,
+    reason: `${answered} but rejected the message: ${reason || (result.kind === "no" ? "no reason given" : lacking)}. The response does not satisfy webhook.deliveredWhen: ${deliveredWhen}`,
   };
 }
 

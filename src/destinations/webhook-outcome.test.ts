@@ -15,14 +15,14 @@ describe("what an answer means", () => {
   test("a web page is a refusal with 203, and only with 203", () => {
     const page = { "content-type": "text/html; charset=utf-8" };
     const reason = expect.stringMatching(
-      /^hooks.example.com answered 203 .* sign-in: the token is wrong or has expired/,
+      /^hooks.example.com returned 203 .* sign-in page: the token is invalid or has expired/,
     ) as string;
     expect(answered(203, page)).toEqual({ kind: "park", code: "Unauthorized", reason });
     expect(answered(200, page)).toEqual({ kind: "delivered" });
   });
 
   test.each([408, 425, 500, 501, 502, 503, 504, 599])("%i is tried again", (status) => {
-    const reason = `hooks.example.com answered ${status}`;
+    const reason = `hooks.example.com returned ${status}`;
     expect(answered(status)).toEqual({ kind: "retry", reason, notBeforeMs: 0, endpointUntilMs: 0 });
   });
 
@@ -70,7 +70,7 @@ describe("what an answer means", () => {
   ])("%i cannot heal by trying: parked as %s, with a remedy and nothing of the answer", (status, code) => {
     const outcome = answered(status, { location: "https://elsewhere.example/@everyone" });
     expect(outcome).toMatchObject({ kind: "park", code });
-    expect(JSON.stringify(outcome)).toMatch(new RegExp(`hooks\\.example\\.com answered ${status}[.:] [A-Z]?[a-z]+`));
+    expect(JSON.stringify(outcome)).toMatch(new RegExp(`hooks\\.example\\.com returned ${status}[.:] [A-Z]?[a-z]+`));
     expect(JSON.stringify(outcome)).not.toMatch(/@everyone|elsewhere/);
   });
 });

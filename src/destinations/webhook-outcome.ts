@@ -30,9 +30,9 @@ export function webhookOutcome(
   { receiver, now, quoted = "" }: { receiver: string; now: number; quoted?: string },
 ): Outcome {
   const { status, headers } = response;
-  const answered = `${receiver} answered ${status}${quoted === "" ? "" : ` (${quoted})`}`;
+  const answered = `${receiver} returned ${status}${quoted === "" ? "" : ` (${quoted})`}`;
   if (isSignInPage(response)) {
-    const reason = `${answered} with a web page, which asks for a sign-in: the token is wrong or has expired. ${remedies.Unauthorized}`;
+    const reason = `${answered} with a sign-in page: the token is invalid or has expired. ${remedies.Unauthorized}`;
     return { kind: "park", code: "Unauthorized", reason };
   }
   if (status >= 200 && status < 300) return { kind: "delivered" };
@@ -43,7 +43,7 @@ export function webhookOutcome(
   }
   const limitMs = rateLimitUntil(response, now);
   if (limitMs !== null) {
-    const reason = status === 429 ? answered : `${answered}: a rate limit`;
+    const reason = status === 429 ? answered : `${answered}: rate limit exceeded`;
     return { kind: "retry", reason, notBeforeMs: limitMs, endpointUntilMs: limitMs, isTooFast: true };
   }
   if (status >= 500 || passing.has(status)) {

@@ -36,9 +36,9 @@ function absenceIn({ body, isBrokenOff }: HttpResponse): string {
 /** Why a value cannot be kept; "" if it can. A value is never cut: half an id names another message. */
 function faultOf(value: unknown, secrets: Iterable<string>): string {
   if (typeof value === "bigint") return Number.isSafeInteger(Number(value)) ? "" : "is a number too large to be read exactly";
-  if (typeof value !== "string") return "is neither a string nor a whole number";
-  if (/^\.{0,2}$/.test(value)) return "is empty, or only dots";
+  if (typeof value !== "string") return "is not a string or an integer";
+  if (/^\.{0,2}$/.test(value)) return "is empty or contains only dots";
   if (value.length > valueMax) return `has more than ${valueMax} characters`;
-  if (/\p{Cc}/u.test(value) || !value.isWellFormed()) return "has characters that cannot be printed";
-  return withoutSecrets(value, secrets) === value ? "" : "repeats a Secret, which is never stored";
+  if (/\p{Cc}/u.test(value) || !value.isWellFormed()) return "contains non-printable characters";
+  return withoutSecrets(value, secrets) === value ? "" : "contains a value from a Secret, which is never stored";
 }

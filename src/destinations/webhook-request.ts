@@ -59,7 +59,7 @@ export async function exchange({ attempt, io, signal }: WebhookTry, render: () =
   const { pager, secretsHash: expectedHash } = attempt.rule;
   const secretsHash = pager === undefined || secrets.size === 0 ? undefined : shortHash(JSON.stringify([...secrets].sort()));
   if (expectedHash !== undefined && expectedHash !== secretsHash) {
-    const remark = `its Secret has changed since, so the former address ${receiver} got no resolve. Resolve that alert by hand`;
+    const remark = `its Secret has changed, so the alert at the previous receiver (${receiver}) was not resolved. Resolve that alert manually`;
     return { outcome: { kind: "delivered", remark }, response: null, secrets };
   }
   try {
@@ -138,7 +138,7 @@ export function made<Made>(field: string, make: () => Made): Made {
     return make();
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error;
-    throw new FieldError(`The template of webhook.${field} failed at ${error.message}`, { cause: error });
+    throw new FieldError(`The template in webhook.${field} failed at ${error.message}`, { cause: error });
   }
 }
 

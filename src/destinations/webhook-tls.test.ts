@@ -95,7 +95,7 @@ describe("a receiver whose certificate is wrong gets nothing, and the reason say
       () => createAuthority("others").issue("x", { hosts: ["127.0.0.1"] }),
       /not trusted.*tls\.caSecretRef/,
     ],
-    ["another name", () => authority.issue("x", { hosts: ["hooks.example.com"] }), /is for another name/],
+    ["another name", () => authority.issue("x", { hosts: ["hooks.example.com"] }), /does not match the host name/],
     ["an expired certificate", () => authority.issue("x", { hosts: ["127.0.0.1"], ...past }), /has expired/],
   ])("%s", async (_, certified, reason) => {
     const { world, url } = await receiver(certified());
@@ -114,7 +114,7 @@ describe("a receiver whose certificate is wrong gets nothing, and the reason say
     faces.push(face);
     expect(await sendTo(face.url.replace("http:", "https:"), trusting)).toMatchObject({
       kind: "retry",
-      reason: expect.stringContaining("does not speak TLS") as string,
+      reason: expect.stringContaining("does not support TLS") as string,
     });
   });
 });

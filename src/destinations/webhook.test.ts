@@ -171,7 +171,7 @@ describe("without an answer", () => {
     expect(await outcomeOf({}, { answer: new EgressRefusedError("10.0.0.1", "it is private") })).toEqual({
       kind: "park",
       code: "EgressRefused",
-      reason: "10.0.0.1 is refused: it is private",
+      reason: "10.0.0.1 is blocked: it is private",
     });
   });
   test("an unknown error gives an unknown outcome", async () => {
@@ -184,9 +184,9 @@ describe("without an answer", () => {
 
 describe("a template that fails parks the stream with line and column, and nothing is sent", () => {
   test.each([
-    ['{"a": {{json comit}}}', 'The template of webhook.body failed at line 1, column 14: There is no field "comit" here.'],
-    ['{"a": ', "The template of webhook.body failed at line 1, column 1: The rendered template is not JSON: "],
-    ["{{#if}}", "The template of webhook.body failed at line 1, column 8: The template ends too early"],
+    ['{"a": {{json comit}}}', 'The template in webhook.body failed at line 1, column 14: There is no field "comit" here.'],
+    ['{"a": ', "The template in webhook.body failed at line 1, column 1: The rendered template is not JSON: "],
+    ["{{#if}}", "The template in webhook.body failed at line 1, column 8: The template ends too early"],
   ])("%s", async (body, reason) => {
     const { outcome, sent } = await send({ format: "template", body });
     expect(outcome).toEqual({ kind: "park", code: "TemplateFailed", reason: expect.stringContaining(reason) as string });

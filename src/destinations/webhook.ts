@@ -37,7 +37,7 @@ export const webhook: Destination<WebhookConfig> = {
       if (outcome !== "lost") return outcome.kind === "delivered" ? delivered(outcome, remembered) : outcome;
     }
     if (!mayBegin(followUp, message)) {
-      const remark = `${receiverOf(config)} no longer has what the failure made, so nothing was sent`;
+      const remark = `${receiverOf(config)} no longer has the message or issue that was created for the failure, so nothing was sent`;
       return { kind: "delivered", ...(remembered !== null && { remark }) };
     }
     const { outcome, response, secrets } = await sendFirst(trying);
@@ -78,7 +78,7 @@ async function sendStatuses(trying: WebhookTry): Promise<Outcome> {
     }
     if (outcome.kind !== "park") return afterLateArrival(exchanged, trying.io.now());
     if (index === statuses.length - 1 || !refusals.has(outcome.code)) return outcome;
-    remark = `commit ${shortSha(message.commit)} keeps its status: ${outcome.reason}`;
+    remark = `the status of commit ${shortSha(message.commit)} was not updated: ${outcome.reason}`;
   }
   return { kind: "delivered", ...(remark !== "" && { remark }) };
 }

@@ -42,7 +42,7 @@ export interface ActorPorts {
   readonly signal: AbortSignal;
 }
 
-const notRecorded: InquiryAnswer = { kind: "noRepository", reason: "a recording does not show this", isFinal: true };
+const notRecorded: InquiryAnswer = { kind: "noRepository", reason: "this information is not in the recording", isFinal: true };
 
 /**
  * Performs effects, and returns each result as an input for the core. Only reads the core's state. Never rejects, and ends every
@@ -170,9 +170,9 @@ export class Actor {
       return await this.#within(effectMs, (it) => applyTo(attempt, { ...whole, inSlot: slotsUntil(it, whole) }, it.signal));
     } catch (error) {
       if (error instanceof OverdueError)
-        return { kind: "unknown", reason: `the try was ${error.message}`, settledMs: clock.now() + abandonedSettleMs };
+        return { kind: "unknown", reason: `the attempt was ${error.message}`, settledMs: clock.now() + abandonedSettleMs };
       // An exception is a bug in the destination, which may already have written something.
-      return { kind: "unknown", reason: `unexpected: ${textOf(error)}` };
+      return { kind: "unknown", reason: `unexpected error: ${textOf(error)}` };
     }
   }
 }

@@ -74,7 +74,7 @@ test.each<[CoreEffect, number, object]>([
   await passTo(minutes * minuteMs);
   expect(signals.map((it) => it.aborted)).toEqual([true]);
   expect(await performed).toMatchObject(expected);
-  expect(JSON.stringify(await performed)).toContain(`given up after ${minutes} minutes`);
+  expect(JSON.stringify(await performed)).toContain(`aborted after ${minutes} minutes`);
 });
 
 describe("the slot of an abandoned write", () => {

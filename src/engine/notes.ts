@@ -36,7 +36,7 @@ function take(note: Note, { log, metrics, now }: NotesOptions): void {
       metrics.count("signalman_messages_withheld_total", { reason: "dropped" });
       log.info(
         { stream: note.stream, commit: note.commit, reason: note.reason },
-        "held back: the commit is older than a reported commit, and is not a confirmed rollback",
+        "not reported: the commit is older than a reported commit, and is not a confirmed rollback",
       );
       return;
     case "superseded":
@@ -90,7 +90,7 @@ function takeMessage(note: MessageNote, { log, metrics, now }: Pick<NotesOptions
   if (kind === "delivered") {
     metrics.observe("signalman_delivery_seconds", { destination }, (now() - message.createdMs) / 1_000);
     if (note.remark === undefined) log.info(fields, "told");
-    else log.warn({ ...fields, reason: note.remark }, "delivered only in part");
+    else log.warn({ ...fields, reason: note.remark }, "partially delivered");
     return;
   }
   const level = kind === "parked" || kind === "abandoned" ? "warn" : "info";

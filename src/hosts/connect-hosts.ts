@@ -41,8 +41,7 @@ export function connectHosts(connections: HostConnections): HostOf {
     const name = hostNameOf(account);
     if (name === "github") return gitHubHost((signal) => gitHubClients(account, signal), headsAt(account?.apiUrl));
     const site = siteOf(account);
-    if (site === null || account?.credentials.kind !== "token")
-      throw new Error(`${name} came through the schema without a token`);
+    if (site === null || account?.credentials.kind !== "token") throw new Error(`${name} passed validation without a token`);
     const { ca, credentials } = account;
     const connect = async (signal: AbortSignal) => {
       const secrets = new UsableSecrets(connections, signal);

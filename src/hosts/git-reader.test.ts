@@ -114,7 +114,7 @@ describe("the relation between two commits", () => {
     }
     expect(kinds).toEqual(["noRepository", "noRepository"]);
     expect(warnings).toHaveLength(1);
-    expect(warnings[0]).toContain("Grant the GitHub App the permissions of app.yml");
+    expect(warnings[0]).toContain("Grant the GitHub App the permissions listed in app.yml");
   });
 
   test("a query that is aborted before or during the request gives unavailable and does not throw", async () => {

@@ -131,7 +131,7 @@ export class GitReader implements RepositoryHost {
         if (failed === null || next.kind === "unavailable") failed = next;
       }
     }
-    return failed ?? { kind: "noRepository", reason: "no account was tried" };
+    return failed ?? { kind: "noRepository", reason: "no account is available" };
   }
 
   async #failed(asker: Asker, failure: HostFailure): Promise<Failed> {

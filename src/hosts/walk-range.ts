@@ -50,6 +50,6 @@ export async function walkRange(
 
 async function listed(git: Source["git"], sha: string): Promise<ListedCommit> {
   const [commit] = await git.describe([{ sha, parents: [] }], "");
-  if (commit === undefined) throw new Error(`the host does not know the commit ${sha}`);
+  if (commit === undefined) throw new Error(`the git host cannot find commit ${sha}`);
   return { sha, parents: commit.parents, message: commit.message };
 }

@@ -198,7 +198,7 @@ describe("without a response, the error says whether the request may have arrive
     const url = await receiver(() => pass(200));
     const error = await failure(client().request(post(url, { timeoutMs: 200 }), never));
     expect(error).toMatchObject({ code: "TimedOut", mayHaveArrived: true });
-    expect(error.message).toMatch(/did not answer within 200 ms$/);
+    expect(error.message).toMatch(/did not respond within 200 ms$/);
   });
 
   test("a connection that breaks after the request: it may have arrived", async () => {

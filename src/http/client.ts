@@ -99,7 +99,7 @@ function parseUrl(text: string, receiver: string): URL {
     throw invalid(`The URL's scheme is ${url.protocol.slice(0, 20)} Allowed: https: and http:.`);
   }
   if (url.username !== "" || url.password !== "") {
-    throw invalid(`The URL of ${receiver} holds credentials. Put them into a Secret and name it in auth.basic.`);
+    throw invalid(`The URL of ${receiver} contains credentials. Store them in a Secret and reference it in auth.basic.`);
   }
   return url;
 }

@@ -9,7 +9,7 @@ import { createHttpClient, type HttpClient } from "./client.ts";
 
 const text = '{"ok":true}';
 const never = new AbortController().signal;
-const remedy = "Make the server, or the proxy before it, follow Accept-Encoding";
+const remedy = "Configure the server, or the proxy in front of it, to honor Accept-Encoding";
 
 /** Starts a server that gives each request this answer, and a client for it. */
 async function answering(encoding: string | string[], body: Buffer | string, status = 200) {
@@ -61,7 +61,7 @@ describe.each([
     const decoders = names.map((it) => vi.spyOn(zlib, it));
     onTestFinished(() => decoders.forEach((it) => it.mockRestore()));
     const { http, url, host } = await answering(encoding, body);
-    const message = `${host} answered 200 with ${found} as its Content-Encoding. Allowed: gzip or no encoding. ${remedy}`;
+    const message = `${host} returned 200 with ${found} as its Content-Encoding. Allowed: gzip or no encoding. ${remedy}`;
     await expect(fetchOf(http)(`${url}/private-path`)).rejects.toMatchObject({ cause: { message } });
     expect(decoders.flatMap((it) => it.mock.calls.length)).toEqual([0, 0, 0]);
   });
@@ -86,7 +86,7 @@ test("a write to GitHub whose answer is refused may have arrived, and its reason
   const { http, url } = await answering("br", brotliCompressSync(text), 201);
   const octokit = await newOctokit({ baseUrl: url, fetch: http.ownFetch });
   const error = await octokit.request("POST /repos/acme/shop/issues/1/comments").catch((reason: unknown) => reason);
-  const reason = expect.stringMatching(/answered 201 with "br".*follow Accept-Encoding$/) as string;
+  const reason = expect.stringMatching(/returned 201 with "br".*honor Accept-Encoding$/) as string;
   expect(gitHubFailure(error, 0)).toMatchObject({ kind: "lost", mayHaveArrived: true, reason });
 });
 
@@ -99,7 +99,7 @@ describe("a webhook's receiver", () => {
     ["gzip", gzipSync(text)],
   ])("is offered no encoding, and its answer in %s keeps its status without a body", async (encoding, body) => {
     const { http, url, offers } = await answering(encoding, body, 202);
-    const unreadable = `the chat answered 202 with "${encoding}" as its Content-Encoding. Allowed: no encoding. ${remedy}`;
+    const unreadable = `the chat returned 202 with "${encoding}" as its Content-Encoding. Allowed: no encoding. ${remedy}`;
     expect(await post(http, url)).toMatchObject({ status: 202, body: "", unreadable });
     expect(offers).toEqual(["identity"]);
   });

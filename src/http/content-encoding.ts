@@ -36,5 +36,5 @@ export function encodingRefusal(answer: AnswerHead, { sender, offered }: { sende
   // The header is untrusted, so it is quoted only if it looks like a short list of encodings.
   const found = list.length <= 40 && encodings.every((it) => /^[a-z\d-]{1,12}$/.test(it)) ? `"${list}"` : "an unknown value";
   const allowed = offered === "gzip" ? "gzip or no encoding" : "no encoding";
-  return `${sender} answered ${answer.status} with ${found} as its Content-Encoding. Allowed: ${allowed}. Make the server, or the proxy before it, follow Accept-Encoding`;
+  return `${sender} returned ${answer.status} with ${found} as its Content-Encoding. Allowed: ${allowed}. Configure the server, or the proxy in front of it, to honor Accept-Encoding`;
 }

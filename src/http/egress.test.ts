@@ -93,7 +93,7 @@ describe("--allow-egress", () => {
 
   test.each(["10.0.0.0/33", "300.0.0.1", "a b", "", "https://x.example"])("%j is refused with the allowed forms", (entry) => {
     expect(() => createEgressGuard({ strict: false, allow: [entry] })).toThrow(
-      /is neither a CIDR, an address nor a host suffix\. Allowed:/,
+      /is not a CIDR, an IP address or a host suffix\. Allowed:/,
     );
   });
 });

@@ -21,7 +21,7 @@ export class EgressRefusedError extends Error {
   readonly reason: string;
 
   constructor(receiver: string, reason: string) {
-    super(`${receiver} is refused: ${reason}`);
+    super(`${receiver} is blocked: ${reason}`);
     this.reason = reason;
   }
 }
@@ -121,7 +121,7 @@ function parseCidr(entry: string): Cidr | null {
 }
 
 const notAllowable =
-  'is neither a CIDR, an address nor a host suffix. Allowed: "10.0.0.0/8", "fd00::/8", "192.0.2.7", "corp.example.com".';
+  'is not a CIDR, an IP address or a host suffix. Allowed: "10.0.0.0/8", "fd00::/8", "192.0.2.7", "corp.example.com".';
 
 function parseSuffix(entry: string): string {
   const suffix = suffixOf(entry);

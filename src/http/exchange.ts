@@ -36,9 +36,9 @@ export class Exchange implements Dispatcher.DispatchHandler {
   /** Starts the exchange by `dispatch`, and ends it at the latest after `timeoutMs` or when `signal` says so. */
   async run(options: { clock: Clock; timeoutMs: number; signal: AbortSignal }, dispatch: () => void): Promise<HttpResponse> {
     const { clock, timeoutMs, signal } = options;
-    const abort = () => this.#abort("Aborted", `the request to ${this.#receiver} was stopped`);
+    const abort = () => this.#abort("Aborted", `the request to ${this.#receiver} was canceled`);
     if (signal.aborted) abort();
-    const timeOut = () => this.#abort("TimedOut", `${this.#receiver} did not answer within ${timeoutMs} ms`);
+    const timeOut = () => this.#abort("TimedOut", `${this.#receiver} did not respond within ${timeoutMs} ms`);
     const cancelTimeout = clock.wakeAt(clock.now() + timeoutMs, timeOut);
     signal.addEventListener("abort", abort, { once: true });
     try {
@@ -55,7 +55,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
   onRequestStart(controller: Controller): void {
     this.#onDeparture();
     // If the request was aborted while connecting, write nothing.
-    if (this.#isSettled) controller.abort(new Error("given up"));
+    if (this.#isSettled) controller.abort(new Error("request canceled"));
     else this.#controller = controller;
   }
 
@@ -72,7 +72,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
     this.#bytes += chunk.length;
     if (this.#bytes < responseBytesMax) return;
     this.#answer();
-    controller.abort(new Error("enough was read"));
+    controller.abort(new Error("response size limit reached"));
   }
 
   onResponseEnd(): void {
@@ -135,7 +135,7 @@ function lostText(error: unknown, receiver: string): string {
 }
 
 function connectText(error: unknown, host: string): string {
-  if (error instanceof ProxyError) return `no connection to ${host}: ${error.message}`;
+  if (error instanceof ProxyError) return `failed to connect to ${host}: ${error.message}`;
   const code = codeOf(error);
   switch (code) {
     case "ECONNREFUSED":
@@ -149,14 +149,14 @@ function connectText(error: unknown, host: string): string {
     case "CERT_HAS_EXPIRED":
       return `the certificate of ${host} has expired`;
     case "ERR_TLS_CERT_ALTNAME_INVALID":
-      return `the certificate of ${host} is for another name`;
+      return `the certificate of ${host} does not match the host name`;
     case "EPROTO":
     case "ERR_SSL_WRONG_VERSION_NUMBER":
     case "ERR_SSL_PACKET_LENGTH_TOO_LONG":
-      return `${host} does not speak TLS`;
+      return `${host} does not support TLS`;
     default:
       return /CERT|SELF_SIGNED|TLS|SSL|ISSUER|SIGNATURE/.test(code)
         ? `the certificate of ${host} is not trusted; set its CA in tls.caSecretRef`
-        : `no connection to ${host}`;
+        : `failed to connect to ${host}`;
   }
 }

@@ -95,7 +95,7 @@ describe("the egress guard checks each connection", () => {
       ]);
     const error = await failure(post("http://two.example", { resolve }));
     expect(error.message).toBe(
-      "two.example is refused: ::1 is a loopback address. Only an administrator can allow it: --allow-egress ::1.",
+      "two.example is blocked: ::1 is a loopback address. Only an administrator can allow it: --allow-egress ::1.",
     );
   });
 
@@ -143,7 +143,7 @@ describe("the egress guard also applies through a proxy (src/http/why-a-proxy-is
     // Another name fails, because the certificate behind the proxy must match the receiver's name.
     expect(await failure(post(`https://other.example:${port}`, options, authority.certificate))).toMatchObject({
       code: "ConnectFailed",
-      message: expect.stringContaining("is for another name") as string,
+      message: expect.stringContaining("does not match the host name") as string,
     });
   });
 

@@ -16,7 +16,7 @@ export interface ConnectorOptions {
   readonly resolve?: Resolve;
 }
 
-const unresolved = `the host could not be resolved here. To let the proxy resolve it, ${passByName}`;
+const unresolved = `the host could not be resolved locally. To let the proxy resolve it, ${passByName}`;
 
 /**
  * An undici connector that checks the address before it connects, with or without a proxy (src/http/why-a-proxy-is-given-addresses.md). undici does not

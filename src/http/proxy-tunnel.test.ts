@@ -81,7 +81,7 @@ test("a proxy that allows the receiver by name passes the message once the advis
   const host = `hooks.example:${new URL(receiver.url).port}`;
   const proxy = await startProxy({ allowed: [host] });
   await expect(post(connectThrough(proxy), `http://${host}`)).rejects.toThrow(
-    `no connection to the URL in Secret chat: the proxy answered 403 for the host's address. To give it the name instead, add the host to ${allow}.`,
+    `failed to connect to the URL in Secret chat: the proxy returned 403 for the host's IP address. To send it the host name instead, add the host to ${allow}.`,
   );
   expect(await post(connectThrough(proxy, ["hooks.example"]), `http://${host}`)).toMatchObject({ status: 204 });
 });
@@ -97,5 +97,5 @@ test("the error for a proxy that never answers names its setting", async () => {
   onTestFinished(() => void vi.useRealTimers());
   openTunnel({ ...tunnel, onDeparture: () => {} }, callback);
   vi.advanceTimersByTime(tunnel.timeoutMs);
-  expect(callback.mock.calls[0]?.[0]?.message).toContain(`the proxy did not answer in time. Check ${https}`);
+  expect(callback.mock.calls[0]?.[0]?.message).toContain(`the proxy did not respond in time. Check ${https}`);
 });

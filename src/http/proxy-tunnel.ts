@@ -58,7 +58,7 @@ export function openTunnel(tunnel: Tunnel, callback: (error: Error | null, socke
   const unreachable = (what: string) =>
     done(new ProxyError("ERR_PROXY_UNREACHABLE", `${what}. Check ${settingOf(tunnel)}, or ${bypass}`), null);
   const refused = (status = 0) => done(new ProxyError("ERR_PROXY_REFUSED", explainRefusal(status, tunnel)), null);
-  const timer = setTimeout(() => unreachable("the proxy did not answer in time"), timeoutMs);
+  const timer = setTimeout(() => unreachable("the proxy did not respond in time"), timeoutMs);
   request.once("connect", ({ statusCode = 0 }, socket: Socket, head) => {
     // Bytes that arrive before we have sent anything are not from the target.
     const isOpen = statusCode >= 200 && statusCode < 300 && head.length === 0 && !isDone;
@@ -68,7 +68,7 @@ export function openTunnel(tunnel: Tunnel, callback: (error: Error | null, socke
   });
   // An answer in place of the tunnel, by a server that does not know CONNECT.
   request.once("response", ({ statusCode }) => refused(statusCode));
-  request.on("error", ({ code = "no answer" }: NodeJS.ErrnoException) => unreachable(`the proxy cannot be reached: ${code}`));
+  request.on("error", ({ code = "no response" }: NodeJS.ErrnoException) => unreachable(`the proxy cannot be reached: ${code}`));
   const depart = () => {
     try {
       onDeparture();
@@ -81,12 +81,12 @@ export function openTunnel(tunnel: Tunnel, callback: (error: Error | null, socke
 }
 
 function explainRefusal(status: number, tunnel: Tunnel): string {
-  const answered = `the proxy answered ${status}`;
-  if (status === 407) return `${answered}. Set its user and password in ${settingOf(tunnel)}, preferably through a Secret`;
-  if (status < 400) return `${answered}, but opened no tunnel. Check that ${settingOf(tunnel)} names an HTTP proxy`;
+  const answered = `the proxy returned ${status}`;
+  if (status === 407) return `${answered}. Set its username and password in ${settingOf(tunnel)}, preferably through a Secret`;
+  if (status < 400) return `${answered}, but did not open a tunnel. Check that ${settingOf(tunnel)} points to an HTTP proxy`;
   const remedy = `that the proxy allows and can reach the host and port, or ${bypass}`;
   if (!tunnel.isResolved) return `${answered}. Check ${remedy}`;
-  return `${answered} for the host's address. To give it the name instead, ${passByName}. Otherwise check ${remedy}`;
+  return `${answered} for the host's IP address. To send it the host name instead, ${passByName}. Otherwise check ${remedy}`;
 }
 
 function settingOf({ protocol }: Tunnel): string {

@@ -67,7 +67,7 @@ function hookServer(hooks: HookHandler, log: Log): Server {
 function serverOf(log: Log, answer: (request: IncomingMessage, response: ServerResponse) => Promise<void>): Server {
   return createServer((request, response) => {
     answer(request, response).catch((error: unknown) => {
-      log.error({ error, method: request.method }, "a request could not be answered");
+      log.error({ error, method: request.method }, "failed to handle a request");
       if (!response.headersSent) end(response, { status: 500, body: "error\n" });
       else if (!response.writableEnded) response.destroy();
     });
@@ -76,7 +76,8 @@ function serverOf(log: Log, answer: (request: IncomingMessage, response: ServerR
 
 async function answerOps({ health, metrics }: ServerOptions, request: IncomingMessage, response: ServerResponse): Promise<void> {
   request.resume();
-  if (request.method !== "GET" && request.method !== "HEAD") return end(response, { status: 405, body: "only GET\n" });
+  if (request.method !== "GET" && request.method !== "HEAD")
+    return end(response, { status: 405, body: "method not allowed; use GET\n" });
   switch (URL.parse(request.url ?? "", "http://ops")?.pathname) {
     case "/healthz":
       return end(response, health.live());

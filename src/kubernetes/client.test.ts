@@ -124,7 +124,7 @@ describe("the client", () => {
     });
     const client = new KubernetesClient({ credentials: await credentialsOf(kubeconfig, clock), clock });
     onTestFinished(() => client.close());
-    const message = `GET /api/v1/x: the API server answered ${status} with "gzip" as its Content-Encoding. Allowed: no encoding. Make the server, or the proxy before it, follow Accept-Encoding`;
+    const message = `GET /api/v1/x: the API server returned ${status} with "gzip" as its Content-Encoding. Allowed: no encoding. Configure the server, or the proxy in front of it, to honor Accept-Encoding`;
     expect(await failureOf(client.get("/api/v1/x", { signal }))).toMatchObject({ ...expected, message });
   });
 

@@ -144,7 +144,7 @@ export class KubernetesClient {
       onAlive();
       const onLine = (line: string) => {
         const { type, object } = parsed(line) as { type?: unknown; object?: unknown };
-        if (typeof type !== "string") throw invalidAnswer("a line of the watch has no type");
+        if (typeof type !== "string") throw invalidAnswer("a watch event has no type");
         onEvent(type, object);
       };
       const turn = new TurnBudget();
@@ -226,7 +226,7 @@ export class KubernetesClient {
   #failure(error: unknown, { call, deadline, afterMs }: { call: Call; deadline: Deadline; afterMs: number }): KubernetesError {
     const what = `${call.method} ${call.path}`;
     if (deadline.isOver)
-      return new KubernetesError({ status: 0, reason: "Timeout", message: `${what}: no answer within ${afterMs} ms` });
+      return new KubernetesError({ status: 0, reason: "Timeout", message: `${what}: no response within ${afterMs} ms` });
     if (deadline.signal.aborted) return new KubernetesError({ status: 0, reason: "Aborted", message: `${what}: aborted` });
     if (error instanceof KubernetesError) return error;
     return new KubernetesError({ status: 0, reason: "Disconnected", message: `${what}: ${causeOf(error)}` });
@@ -246,7 +246,7 @@ async function readText(body: Readable): Promise<string> {
   let bytes = 0;
   for await (const chunk of body as AsyncIterable<Buffer>) {
     bytes += chunk.length;
-    if (bytes > kubernetesAnswerBytesMax) throw invalidAnswer(`the answer is longer than ${kubernetesAnswerBytesMax} bytes`);
+    if (bytes > kubernetesAnswerBytesMax) throw invalidAnswer(`the response is larger than ${kubernetesAnswerBytesMax} bytes`);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString();

@@ -35,9 +35,9 @@ export async function loadCredentials(paths: string, clock: Clock, contextName =
   }
   if (contextName !== "") useContext(config, contextName);
   const cluster = config.getCurrentCluster();
-  if (cluster === null) throw noCredentials("the kubeconfig has no current context, or its context names no cluster");
+  if (cluster === null) throw noCredentials("the kubeconfig has no current context, or its context does not specify a cluster");
   if (cluster.name === "cluster" && cluster.server === "http://localhost:8080")
-    throw noCredentials("there is neither a kubeconfig nor a ServiceAccount");
+    throw noCredentials("no kubeconfig or ServiceAccount was found");
   allowLoopback(cluster);
   return new Credentials(config, cluster.server, { clock });
 }

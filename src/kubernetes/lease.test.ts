@@ -89,7 +89,7 @@ describe("the Lease holder", () => {
       clock.moveTo(startMs + 10_000);
       expect(held[0]?.aborted).toBe(true);
       expect(lease.isHeld).toBe(false);
-      expect(problems).toEqual([{ code: "LeaseNotReached", message: "Lease default/signalman: no answer within 5000 ms" }]);
+      expect(problems).toEqual([{ code: "LeaseNotReached", message: "Lease default/signalman: no response within 5000 ms" }]);
       takeAway();
       await rounds(clock, 1);
       await until(() => lease.isHeld);

@@ -147,7 +147,7 @@ export class Lease {
       this.#isKnown = true;
       this.#trouble = "";
     } catch (error) {
-      this.#report(deadline.isOver ? new Error(`no answer within ${afterMs} ms`) : error);
+      this.#report(deadline.isOver ? new Error(`no response within ${afterMs} ms`) : error);
     } finally {
       deadline.release();
     }

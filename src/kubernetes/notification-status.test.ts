@@ -73,7 +73,7 @@ describe("a Notification's status", () => {
       message:
         'No generation is in effect. spec.destinations[0].webhook.ulr: unknown field; did you mean "url"?\nspec: destinations is missing',
     });
-    const message = "Nothing is sent: see the condition Ready.";
+    const message = "Nothing is sent: see the Ready condition.";
     expect(condition("Delivering")).toMatchObject({ status: "False", reason: "Invalid", message });
   });
 
@@ -100,7 +100,7 @@ describe("a Notification's status", () => {
     const writer = newWriter();
     const problem = { code: "ContextConflict", path: ["spec", "destinations"], message: 'Destination "status" is not sent' };
     await writer.write({ ...good, problems: [problem] }, signal);
-    const kept = "Nothing is sent for the invalid parts: see the condition Ready.";
+    const kept = "Nothing is sent for the invalid parts: see the Ready condition.";
     expect(condition("Delivering")).toMatchObject({
       status: "False",
       reason: "Invalid",

@@ -210,8 +210,10 @@ function delivering(report: NotificationReport, { reason, message }: Pick<ShardS
   if (problems.length > 0) {
     const rest = reason === "" ? "All other parts are delivered." : `Another part also fails: ${message}`;
     const lacksOnlySecrets = problems.every((it) => it.code === "SecretNotInherited");
-    const lack = lacksOnlySecrets ? "Some parts lack the platform's secrets" : "Nothing is sent for the invalid parts";
-    const kept = report.isRefused ? "Nothing is sent: see the condition Ready." : `${lack}: see the condition Ready. ${rest}`;
+    const lack = lacksOnlySecrets
+      ? "Some parts do not inherit the ClusterNotification's Secrets"
+      : "Nothing is sent for the invalid parts";
+    const kept = report.isRefused ? "Nothing is sent: see the Ready condition." : `${lack}: see the Ready condition. ${rest}`;
     return { type: "Delivering", status: "False", reason: "Invalid", message: kept };
   }
   if (reason === "") return { type: "Delivering", status: "True", reason: "Delivering", message: "" };

@@ -22,7 +22,7 @@ export function count(value: unknown): number {
 }
 
 export function refuse(): never {
-  throw new Error("these are no packed rollouts");
+  throw new Error("the compressed rollouts are invalid");
 }
 
 /** "" if the text is no gzip in base64, or unpacks to more than `bytesMax`. */

@@ -143,7 +143,7 @@ test("an object of more than 8 MiB is left out with one report, in a list and in
     expect(told).toEqual(["put a", "put b", "put c"]);
     expect(reflector.stats.oversized).toBe(2);
     expect(problems).toEqual([
-      { code: "ObjectTooLarge", path: bundlesPath, message: "an object has more than 8388608 bytes; it is left out" },
+      { code: "ObjectTooLarge", path: bundlesPath, message: "an object is larger than 8388608 bytes and is ignored" },
     ]);
   });
 });

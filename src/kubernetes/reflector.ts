@@ -242,7 +242,7 @@ export class Reflector<Record> {
 
   #oversized(): void {
     this.stats.oversized += 1;
-    this.#reportDefect("ObjectTooLarge", `an object has more than ${limits.kubernetesObjectBytesMax} bytes; it is left out`);
+    this.#reportDefect("ObjectTooLarge", `an object is larger than ${limits.kubernetesObjectBytesMax} bytes and is ignored`);
   }
 
   #reportTrouble(problem: ReflectorProblem): void {

@@ -149,7 +149,7 @@ export async function readVersion(client: Client, signal: AbortSignal): Promise<
   const version = typeof gitVersion === "string" ? gitVersion : "";
   // A minor version may end with "+".
   const isOld = major === "1" && Number.parseInt(String(minor), 10) < oldestMinor;
-  const complaint = `Kubernetes ${version} is older than 1.${oldestMinor}, the oldest that Signalman supports. Update the cluster.`;
+  const complaint = `Kubernetes ${version} is older than 1.${oldestMinor}, the oldest version that Signalman supports. Upgrade the cluster.`;
   return { version, complaint: isOld ? complaint : "" };
 }
 

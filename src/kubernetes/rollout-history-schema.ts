@@ -25,19 +25,19 @@ const recognised = {
   versions: z
     .array(storedVersion)
     .optional()
-    .describe("The pinned tag, the charts' versions and the images' tags, as far as they are certain."),
+    .describe("The pinned tag, chart versions and image tags, where they can be determined."),
   lastChange: change.optional().describe("The newest pull request or push that changed the target."),
 };
 
 const causeFields = z
   .object({ error: text, places: text } satisfies Shape<CauseFields>)
   .optional()
-  .describe("The end of cause: the words of Fleet or of the Pods, and the clusters in brackets.");
+  .describe("The last parts of cause: the error from Fleet or the Pods, and the affected clusters.");
 
 const groups = z
   .array(z.object({ versions: z.array(storedVersion), clusters: z.array(text).optional() }))
   .optional()
-  .describe("Set if the clusters differ in their versions. The last group has all clusters that no other names.");
+  .describe("Set if the clusters run different versions. The last group contains all remaining clusters.");
 
 export const bundleNamesSchema = z.object({
   name: text,
@@ -45,7 +45,9 @@ export const bundleNamesSchema = z.object({
   releaseName: text.optional(),
   releaseNamespace: text.optional(),
   isConfiguration: flag.describe("Set if the bundle has only CRDs and configuration."),
-  app: storedAppName.optional().describe("What its app is called. It has a stage only if that is not the GitRepo's."),
+  app: storedAppName
+    .optional()
+    .describe("The name of the bundle's app. The stage is set only if it differs from the GitRepo's stage."),
 } satisfies Shape<BundleNames>);
 
 /** The fields of a history that stand in the object's metadata, or that only readers add. */
@@ -55,8 +57,8 @@ type NotInSpec = "namespace" | "isGranted" | "lease" | "whole" | "isFormer" | "u
 export const rolloutHistorySpecSchema = z
   .object({
     gitRepo: text.describe("The GitRepo's name."),
-    target: text.describe('The target; "" for the unnamed one.'),
-    targetIndex: z.number().describe("The target's place in its Notification, from 0."),
+    target: text.describe('The name of the target, or "" for the unnamed target.'),
+    targetIndex: z.number().describe("The target's zero-based index in its Notification."),
     repo: text.describe("spec.repo of the GitRepo, without credentials."),
     branch: text.describe("The branch that the GitRepo follows, or the revision that it is pinned to."),
     isPinned: flag.describe("Set if branch is a revision."),
@@ -64,18 +66,18 @@ export const rolloutHistorySpecSchema = z
       .object({ app: text.optional(), stage: text.optional(), order: z.number().optional() })
       .optional()
       .describe("The GitRepo's labels signalman.dev/app, signalman.dev/stage and signalman.dev/stage-order."),
-    app: storedAppName.optional().describe("What the GitRepo is called as one app, and the stage that its label or name says."),
+    app: storedAppName.optional().describe("The GitRepo's name as a single app, and the stage derived from its label or name."),
     clusters: z
       .array(z.object({ name: text, key: text.optional(), isBehind: flag }))
       .optional()
       .describe(
-        "The target's clusters. key is NAMESPACE/NAME if that differs. One that is behind did not run the current commit well.",
+        "The target's clusters. key is NAMESPACE/NAME, if it differs from name. isBehind marks a cluster that has not run the current commit successfully.",
       ),
     paths: z.array(text).optional().describe("The first folders that the GitRepo reads. Absent for the whole repository."),
     summary: z
       .object({ runs: text, state: text, clusters: text, since: text, cause: text })
-      .describe("The columns of kubectl get."),
-    knownSinceMs: time.describe("Nothing is known of the time before this."),
+      .describe("The columns shown by kubectl get."),
+    knownSinceMs: time.describe("When the history starts. There is no data before this time."),
     current: z
       .object({
         commit: text,
@@ -102,24 +104,26 @@ export const rolloutHistorySpecSchema = z
         waitingCount: z.number(),
       } satisfies Shape<Blocked>)
       .optional()
-      .describe("Set while Fleet cannot apply commits: the apps that it cannot read, and the oldest changes that wait."),
+      .describe("Set while Fleet cannot apply commits: the apps that it cannot read, and the oldest pending changes."),
     settleMs: z.number().optional().describe("The target's settle time in milliseconds, if it is longer than the default."),
-    gate: storedGateTime.optional().describe("The time of the target's gate."),
+    gate: storedGateTime.optional().describe("The state and soak time of the target's gate."),
     deletedMs: time.optional().describe("When the GitRepo was deleted, or the target lost its last cluster."),
     unkeptMs: time
       .optional()
-      .describe("Set if no Notification keeps the history any more. current and running are then out of date."),
+      .describe("Set if no Notification updates the history anymore. current and running are then out of date."),
     last: z
       .object({ writer: text, sequence: z.number(), createdMs: time })
       .describe("The last message that changed the history."),
-    stamp: text.optional().describe("Hashes of what the clusters are to run. They show other content under the same commit."),
+    stamp: text
+      .optional()
+      .describe("Hashes of the clusters' desired state, used to detect content changes under the same commit."),
     hasOwnValues: flag.describe("Set if Helm values from git differ between clusters, and so may hide a version."),
     bundle: bundleNamesSchema.optional().describe("The GitRepo's only bundle."),
     bundleCount: z.number().optional().describe("Set if the GitRepo has several bundles."),
-    bundles: text.optional().describe("The history of each of them, compressed. Absent if they are too many."),
-    rollouts: text.describe("The rollouts, compressed. signalman history prints them, also as JSON."),
+    bundles: text.optional().describe("The history of each bundle, compressed. Absent if there are too many bundles."),
+    rollouts: text.describe("The rollouts, compressed. signalman history prints them as text or JSON."),
   } satisfies Shape<Omit<RolloutHistory, NotInSpec> & Record<"summary" | "last" | "unkeptMs", unknown>>)
-  .describe("Times are milliseconds since 1970.");
+  .describe("Times are in milliseconds since the Unix epoch.");
 
 const pullRequest = z.object({ number: z.number(), title: text, url: text, mergeCommit: text, author: text.optional() });
 

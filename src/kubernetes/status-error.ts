@@ -38,5 +38,5 @@ function isTerminating(cause: unknown): boolean {
 }
 
 function plainText(body: unknown, status: number): string {
-  return typeof body === "string" && body.trim() !== "" ? body.trim() : `the API server answered ${status}`;
+  return typeof body === "string" && body.trim() !== "" ? body.trim() : `the API server returned ${status}`;
 }

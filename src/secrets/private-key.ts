@@ -21,7 +21,9 @@ export function ownPrivateKey(settings: { readonly privateKey: string; readonly 
   const source = privateKeyPath === "" ? "PRIVATE_KEY" : "PRIVATE_KEY_PATH";
   const key = privateKeyOf(privateKeyPath === "" ? privateKey : readKeyFile(privateKeyPath));
   if (key !== null) return key;
-  throw new Error(`${source} holds no private key. Use the .pem file that GitHub gave for the GitHub App, as it is or in base64`);
+  throw new Error(
+    `${source} does not contain a private key. Use the .pem file that GitHub generated for the GitHub App, either unchanged or base64-encoded`,
+  );
 }
 
 function readKeyFile(path: string): string {
@@ -29,7 +31,7 @@ function readKeyFile(path: string): string {
     return readFileSync(path, "utf8");
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    throw new Error(`PRIVATE_KEY_PATH names ${path}, which cannot be read (${code}). Set it to the GitHub App's .pem file`, {
+    throw new Error(`PRIVATE_KEY_PATH points to ${path}, which cannot be read (${code}). Set it to the GitHub App's .pem file`, {
       cause: error,
     });
   }

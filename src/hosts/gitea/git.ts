@@ -48,7 +48,7 @@ async function diff(repository: RepositoryApi, sha: string): Promise<readonly Fi
   try {
     const text = await repository.api.text(repository.root + path`/git/commits/${sha}.diff`, isGitDiff);
     // Gitea passes git's output on as it comes, so the status cannot tell that git broke off.
-    if (text !== "" && !text.endsWith("\n")) throw new Error("the diff was cut off");
+    if (text !== "" && !text.endsWith("\n")) throw new Error("the diff was truncated");
     return parseGitDiff(text);
   } catch (error) {
     return nullIfOversized(await explained(error, repository, sha));

@@ -15,7 +15,8 @@ export const gitea: Dialect = {
     hasNext: (headers, { onPage, seen }) => onPage > 0 && seen < Number(headers.get("x-total-count") ?? Infinity),
   },
   settleMs: limits.unknownOutcomeMs,
-  rights: "Give the token the scopes write:repository, write:issue and read:user, and its user write access to the repository",
+  rights:
+    "Grant the token the scopes write:repository, write:issue and read:user, and grant its user write access to the repository",
   async open(api, name) {
     // A renamed repository takes writes only under its new name.
     const { full_name, default_branch } = await api.recall(rootOf(name), answers.repository);

@@ -44,9 +44,13 @@ async function appOn(server = "first", selection = "all") {
 describe("an installation's token", () => {
   test.each([
     ["401", () => refusal(401, "A JSON web token could not be decoded"), "could not be decoded"],
-    ["404", () => refusal(404, "Not Found"), "no installation 7"],
+    ["404", () => refusal(404, "Not Found"), "installation 7 of the GitHub App no longer exists"],
     ["500", () => refusal(500, "Server Error"), "Server Error"],
-    ["half an answer", () => new Response('{"tok', { headers: { "content-type": "application/json" } }), "has no token"],
+    [
+      "half an answer",
+      () => new Response('{"tok', { headers: { "content-type": "application/json" } }),
+      "does not contain an installation token",
+    ],
   ])("is asked for again after %s", async (_, answer, reason) => {
     const { next, seen, read } = await appOn();
     next.token.push(answer());

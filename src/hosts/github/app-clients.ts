@@ -96,7 +96,7 @@ export class AppClients implements GitHubClients {
     try {
       const { data } = await app.rest.apps.getRepoInstallation({ owner, repo: name, request: { signal } });
       if (!Number.isSafeInteger(data.id) || data.id <= 0)
-        throw new Error(`GitHub returned no installation id for ${owner}/${name}`);
+        throw new Error(`GitHub returned no installation ID for ${owner}/${name}`);
       return { id: data.id, hasSelection: data.repository_selection === "selected" };
     } catch (error) {
       if (statusOf(error) !== 404) throw error;
@@ -129,13 +129,13 @@ export class AppClients implements GitHubClients {
     const app = await this.#probot.auth();
     try {
       const { data } = await app.rest.apps.createInstallationAccessToken({ installation_id: id });
-      if (typeof data.token !== "string") throw new Error("GitHub's answer to the request for a token has no token");
+      if (typeof data.token !== "string") throw new Error("GitHub's response does not contain an installation token");
       return data.token;
     } catch (error) {
       if (statusOf(error) !== 404) throw error;
       // The App may have been installed again under another number. The next try looks that up.
       this.#forgetInstallation(id);
-      throw new Error(`GitHub 404: the GitHub App has no installation ${id} any more`, { cause: error });
+      throw new Error(`GitHub 404: installation ${id} of the GitHub App no longer exists`, { cause: error });
     }
   }
 

@@ -98,7 +98,7 @@ function checkRunMark(
       }
       const { data } = await place.octokit.rest.checks.create({ ...content, name, head_sha: write.sha, external_id: externalId });
       // A truncated answer arrives as a string. The state on GitHub is then unknown.
-      if (typeof data.id !== "number") throw new Error("GitHub's answer has no check run");
+      if (typeof data.id !== "number") throw new Error("GitHub's response does not contain a check run");
       return data.id;
     },
   };

@@ -33,7 +33,7 @@ export async function convertManifest(code: string, access: AnonymousAccess): Pr
     ({ data } = await octokit.rest.apps.createFromManifest({ code, request: { signal, redirect: "error" } }));
   } catch (error) {
     if (statusOf(error) === 404)
-      throw new Error("GitHub does not know the code: it was used, or is older than an hour", { cause: error });
+      throw new Error("GitHub rejected the code: it was already used or is more than an hour old", { cause: error });
     const { kind, reason } = gitHubFailure(error, access.now());
     throw new (kind === "refused" ? Error : PassingError)(reason.replaceAll(code, "***"), { cause: error });
   }

@@ -238,7 +238,7 @@ async function begin(place: Access, write: { sha: string; worth: Worth }, marked
     payload: { stream: key, rollout },
     headers: worth(write.worth),
   });
-  if (!("id" in data)) throw new Error("GitHub returned a deployment without an id");
+  if (!("id" in data)) throw new Error("GitHub returned a deployment without an ID");
   return data.id;
 }
 

@@ -14,7 +14,8 @@ interface OctokitError {
   readonly errors?: readonly GraphqlError[];
 }
 
-const trustRemedy = "Set the CA in github.tls.caSecretRef next to apiUrl, or in NODE_EXTRA_CA_CERTS for Signalman's own GitHub";
+const trustRemedy =
+  "Set the CA in github.tls.caSecretRef next to apiUrl, or in NODE_EXTRA_CA_CERTS for the default GitHub server";
 
 /** Classifies the error of an Octokit request. `now` is when the error was seen, in milliseconds. */
 export function gitHubFailure(error: unknown, now: number): HostFailure {
@@ -49,7 +50,7 @@ function graphqlFailure(
   { errors, headers }: { errors: NonNullable<OctokitError["errors"]>; headers: AnswerHeaders },
   now: number,
 ): HostFailure {
-  const reason = `GitHub's GraphQL: ${errorText(error)}`;
+  const reason = `GitHub GraphQL API: ${errorText(error)}`;
   const types = new Set(errors.map((it) => it.type));
   if (hasRateLimitError(errors)) return { kind: "limited", untilMs: restUntil({ status: 429, headers, reason }, now), reason };
   if (types.has("FORBIDDEN") || types.has("INSUFFICIENT_SCOPES")) return refusedQuery(403, { reason, headers });
@@ -63,11 +64,11 @@ function refusedQuery(status: number, { reason, headers }: { reason: string; hea
 
 function withRemedy(reason: string, { status, answered }: { status: number; answered: AnswerHeaders }): string {
   const needed = answered["x-accepted-github-permissions"];
-  if (status === 401) return `${reason}. Check the GitHub App's key and id, or the token`;
+  if (status === 401) return `${reason}. Check the GitHub App's private key and ID, or the token`;
   if (status === 403 && /not accessible by/i.test(reason)) {
     return typeof needed === "string" && needed !== ""
       ? `${reason}. Grant these permissions: ${needed}`
-      : `${reason}. Grant the GitHub App the permissions of app.yml`;
+      : `${reason}. Grant the GitHub App the permissions listed in app.yml`;
   }
   if (status === 404) return `${reason}. Check that the repository exists, and that the GitHub App or the token has access to it`;
   return reason;

@@ -72,13 +72,13 @@ function renamedPath(answer: Response, { origin, prefix }: Address): string | nu
 async function notFollowed(answer: Response): Promise<Response> {
   if (answer.ok && /^text\/html\b/i.test(answer.headers.get("content-type") ?? "")) {
     await answer.body?.cancel();
-    const message = `The server answered ${answer.status} with a web page. Check that no login page or proxy stands before GitHub's API`;
+    const message = `The server returned ${answer.status} with a web page. Check that no login page or proxy is in front of the GitHub API`;
     return Response.json({ message }, { status: 421 });
   }
   if (!isRedirect(answer)) return answer;
   await answer.body?.cancel();
-  const host = URL.parse(answer.headers.get("location") ?? "")?.host ?? "another address";
-  const message = `GitHub redirects to ${host}, which is not followed. Use the repository's current URL`;
+  const host = URL.parse(answer.headers.get("location") ?? "")?.host ?? "another URL";
+  const message = `GitHub redirects to ${host}, and Signalman does not follow this redirect. Use the repository's current URL`;
   return Response.json({ message }, { status: 421 });
 }
 

@@ -48,7 +48,7 @@ async function compare(access: Access, basehead: string): Promise<Comparison> {
       page: 2,
     });
     const relation = relations.get(data.status);
-    if (relation === undefined) throw new Error("GitHub's comparison was cut off, or the server is not a GitHub");
+    if (relation === undefined) throw new Error("GitHub's comparison was truncated, or the server is not a GitHub server");
     return { relation, commits: nodesOf([data.base_commit, data.merge_base_commit, ...data.commits]) };
   } catch (error) {
     if (hasNoCommonAncestor(error)) return { relation: "diverged", commits: [] };

@@ -62,7 +62,7 @@ export function listenToHooks(
   });
   probot.onError((error) => {
     metrics.count("signalman_hooks_total", { event: "error", outcome: "failed" });
-    log.warn({ reasons: reasonsOf(error) }, "a GitHub webhook was refused, or could not be handled");
+    log.warn({ reasons: reasonsOf(error) }, "a GitHub webhook was rejected or could not be handled");
   });
 }
 

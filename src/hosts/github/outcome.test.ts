@@ -127,7 +127,7 @@ describe("no answer", () => {
 
 describe("a failure that a retry cannot fix is parked, with the remedy", () => {
   test.each([
-    [401, "Bad credentials", "Unauthorized", "Check the GitHub App's key and id, or the token"],
+    [401, "Bad credentials", "Unauthorized", "Check the GitHub App's private key and ID, or the token"],
     [403, "Resource not accessible by integration", "Refused", "Grant these permissions: statuses=write"],
     [403, "Unable to create comment because issue is locked.", "Refused", "locked"],
     [404, "Not Found", "NotFound", "the repository exists, and that the GitHub App or the token has access to it"],

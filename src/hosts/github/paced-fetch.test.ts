@@ -158,7 +158,7 @@ describe("pacing of GitHub requests (github-facts §1.7)", () => {
       });
       const hanging = fetch(url("acme"), signal === undefined ? {} : { signal });
       clock.moveTo(limits.gitHubRequestMs);
-      await expect(hanging).rejects.toThrow("no answer within 10 s");
+      await expect(hanging).rejects.toThrow("no response within 10 s");
     },
   );
 

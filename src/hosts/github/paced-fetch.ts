@@ -133,7 +133,7 @@ export const noRoomHeader = "x-signalman-no-room";
 function withoutRoom({ owner, worth }: { owner: string; worth: Worth }, pauseMs: number): Response | null {
   if (pauseMs <= 0) return null;
   const message = worth.startsWith("unchanged")
-    ? `the rest of GitHub's hourly write limit for ${owner} is reserved for GitRepos that change. To leave out the others, set unchanged: skip on the destination`
+    ? `the rest of GitHub's hourly write limit for ${owner} is reserved for GitRepos that change. To skip unchanged GitRepos, set unchanged: skip on the destination`
     : `${owner} is at or near GitHub's hourly write limit; any remaining writes are reserved for outcomes and newer commits`;
   const seconds = Math.ceil(Math.min(pauseMs, gitHubRoomAskedMs) / 1_000);
   return Response.json({ message }, { status: 429, headers: { "retry-after": String(seconds), [noRoomHeader]: "1" } });

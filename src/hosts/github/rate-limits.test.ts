@@ -78,7 +78,7 @@ describe("an hourly limit that runs low (github-facts §1.7)", () => {
       kind: "unavailable",
       // The reserve is 50 requests an hour, so one is released every 72 s.
       retryAtMs: clock.now() + 72_000,
-      reason: "GitHub 429: GitHub's rate limit of acme runs low, and the remaining requests are reserved for writes",
+      reason: "GitHub 429: GitHub's rate limit for acme is almost exhausted, and the remaining requests are reserved for writes",
     });
   });
 

@@ -82,14 +82,17 @@ export class RateLimits {
     const known = this.#owners.get(owner);
     if (known === undefined) return null;
     const restMs = Math.max(known.restUntilMs, known.usedUpUntilMs[resource]) - now;
-    if (restMs > 0) return refused(`GitHub asked for a pause: a rate limit of ${owner} is used up`, restMs);
+    if (restMs > 0) return refused(`requests are paused: a GitHub rate limit for ${owner} was exceeded`, restMs);
     const { hourly } = known;
     if (isRoutine && hourly !== null && now < hourly.resetMs && !hasRoomForRoutine(hourly, known.routineCount))
-      return refused(`the rest of GitHub's rate limit of ${owner} is reserved for outcomes`, hourly.resetMs - now);
+      return refused(`the rest of GitHub's rate limit for ${owner} is reserved for outcomes`, hourly.resetMs - now);
     // Nothing is written by GraphQL.
     const keptMs = isQuestion && resource === "core" ? keptUntilMs(known) - now : 0;
     return keptMs > 0
-      ? refused(`GitHub's rate limit of ${owner} runs low, and the remaining requests are reserved for writes`, keptMs)
+      ? refused(
+          `GitHub's rate limit for ${owner} is almost exhausted, and the remaining requests are reserved for writes`,
+          keptMs,
+        )
       : null;
   }
 }

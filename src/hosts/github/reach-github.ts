@@ -20,7 +20,7 @@ export async function reachGitHub(access: AnonymousAccess, stopped: AbortSignal)
     stopped.throwIfAborted();
     const { kind, reason } = gitHubFailure(error, access.now());
     if (kind !== "lost") return;
-    const remedy = "Check HTTPS_PROXY and NO_PROXY, and GHE_HOST if you have your own GitHub";
-    throw new Error(`${access.apiUrl} does not answer: ${reason}. ${remedy}`, { cause: error });
+    const remedy = "Check HTTPS_PROXY and NO_PROXY, and GHE_HOST if you use GitHub Enterprise";
+    throw new Error(`${access.apiUrl} is unreachable: ${reason}. ${remedy}`, { cause: error });
   }
 }

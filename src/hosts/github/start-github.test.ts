@@ -180,10 +180,10 @@ describe("the App", () => {
       await clients.forRepository(repository, signal);
     }
     const broken = start({ privateKey: "-----BEGIN RSA PRIVATE KEY-----\nhush" });
-    await expect(broken).rejects.toThrow(/^PRIVATE_KEY holds no private key\. Use the \.pem file/);
+    await expect(broken).rejects.toThrow(/^PRIVATE_KEY does not contain a private key\. Use the \.pem file/);
     const nowhere = start({ privateKey: "", privateKeyPath: "/nowhere.pem" });
     await expect(nowhere).rejects.toThrow(
-      "PRIVATE_KEY_PATH names /nowhere.pem, which cannot be read (ENOENT). Set it to the GitHub App's .pem file",
+      "PRIVATE_KEY_PATH points to /nowhere.pem, which cannot be read (ENOENT). Set it to the GitHub App's .pem file",
     );
   });
 

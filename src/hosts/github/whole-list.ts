@@ -5,7 +5,7 @@ const pageItemsMax = 100;
  * wrongly suggest that we have written nothing there.
  */
 export function wholeList<Item>(data: readonly Item[]): readonly Item[] {
-  if (!Array.isArray(data)) throw new Error("GitHub's answer was cut off");
+  if (!Array.isArray(data)) throw new Error("GitHub's response was truncated");
   return data;
 }
 

@@ -18,7 +18,7 @@ export const gitlab: Dialect = {
   },
   // A write holds a lock on its commit for up to this long.
   settleMs: 60_000,
-  rights: "Give the token the scope api, and a role that may merge into the branch: Maintainer, if the branch is protected",
+  rights: "Grant the token the scope api and a role that can merge into the branch (Maintainer, if the branch is protected)",
   async open(api, name): Promise<HostedRepository & Project> {
     const { id, path_with_namespace, default_branch } = await api.recall(path`/projects/${name}`, answers.project);
     // A project that has moved takes no writes under its former path.

@@ -43,7 +43,7 @@ export class RestApi {
     const response = await this.#get(path, {}, { accept: "text/plain", "accept-encoding": "identity" });
     if (!response.ok) await this.#json(response);
     const text = await response.text();
-    if (!isExpected(text)) throw new AnswerError(response, "not the expected text", "foreign");
+    if (!isExpected(text)) throw new AnswerError(response, "unexpected response body", "foreign");
     return text;
   }
 
@@ -74,10 +74,10 @@ export class RestApi {
       // The next try looks up the repository's new name.
       memory.forget();
       await response.body?.cancel();
-      throw new AnswerError(response, "the repository has moved, or a proxy takes no writes", "passing");
+      throw new AnswerError(response, "the repository has moved, or a proxy does not accept write requests", "passing");
     }
     const { id } = ((await this.#json(response)) ?? {}) as { id?: unknown };
-    if (typeof id !== "number") throw new Error("the answer to a write has no id");
+    if (typeof id !== "number") throw new Error("the response to a write request has no ID");
     return id;
   }
 
@@ -96,7 +96,7 @@ export class RestApi {
     await response.body?.cancel();
     const to = URL.parse(response.headers.get("location") ?? "", url.href);
     if (to?.href.startsWith(`${apiUrl}/`) === true) return await this.#send(to.href, { headers });
-    throw new AnswerError(response, `a redirect to ${to?.origin ?? "another address"}, which is not followed`, "foreign");
+    throw new AnswerError(response, `a redirect to ${to?.origin ?? "another URL"}, which is not followed`, "foreign");
   }
 
   async #send(
@@ -121,7 +121,7 @@ export class RestApi {
     const parsed = schema.safeParse(await this.#json(response));
     if (parsed.success) return parsed.data;
     const field = parsed.error.issues[0]?.path.join(".") ?? "";
-    throw new AnswerError(response, field === "" ? "not the expected JSON" : `JSON without a usable ${field}`, "foreign");
+    throw new AnswerError(response, field === "" ? "unexpected JSON" : `JSON without a valid ${field}`, "foreign");
   }
 
   /** The body of a success; null if it is not JSON. */

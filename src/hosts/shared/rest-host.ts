@@ -63,7 +63,7 @@ export function restHost(dialect: Dialect, { site, memory, connect, clock = stea
       if (error instanceof AnswerError) return answerFailure(error, { dialect, site }, now);
       const cause = causes(error).at(-1) ?? error;
       const reason =
-        cause instanceof ContentEncodingError ? cause.message : `${title} at ${site.webUrl} does not answer: ${errorText(cause)}`;
+        cause instanceof ContentEncodingError ? cause.message : `${title} at ${site.webUrl} is unreachable: ${errorText(cause)}`;
       const unsent = unsentFailure(error, { title, trustRemedy: `Set the CA in ${name}.tls.caSecretRef` }, now);
       return unsent ?? { kind: "lost", mayHaveArrived: !isNeverSent(error), settledMs: now + dialect.settleMs, reason };
     },
@@ -81,14 +81,14 @@ function answerFailure(
   const { title } = hosts[dialect.name];
   const reason = `${title} ${status}: ${message}`;
   if (meaning === "unknownCommit")
-    return { kind: "refused", status: 422, only: "unknownCommit", reason: `${title} does not know the commit` };
+    return { kind: "refused", status: 422, only: "unknownCommit", reason: `${title} cannot find the commit` };
   if (meaning === "passing" || status === 408) return { kind: "lost", mayHaveArrived: false, settledMs: now, reason };
   if (status >= 500) return { kind: "lost", mayHaveArrived: true, settledMs: now + dialect.settleMs, reason };
   if (status === 429)
     return { kind: "limited", untilMs: retryAfterUntil(headers.get("retry-after") ?? "", now) || now + limitedMs, reason };
-  const isThere = `that ${site.webUrl} is a ${title}`;
+  const isThere = `that ${site.webUrl} is a ${title} server`;
   if (meaning === "foreign") {
-    const said = `The server answered ${status}: ${message}. Check ${isThere}, and that no login page or proxy stands before its API`;
+    const said = `The server returned ${status}: ${message}. Check ${isThere}, and that no login page or proxy is in front of its API`;
     // An ingress can answer 404 while the server restarts.
     if (status === 404) return { kind: "lost", mayHaveArrived: false, settledMs: now, reason: said };
     // 421 is "Misdirected Request". The server's own status says nothing about a repository.
@@ -97,9 +97,9 @@ function answerFailure(
   if (status === 423 || (status === 403 && /\blocked\b/i.test(message)))
     return { kind: "refused", status, only: "lockedConversation", reason };
   const remedies: Readonly<Record<number, string>> = {
-    401: `Check that the token is right and has not expired, and ${isThere}`,
+    401: `Check that the token is correct and has not expired, and ${isThere}`,
     403: dialect.rights,
-    404: `Check that the repository exists, that the token's user can see it, and ${isThere}`,
+    404: `Check that the repository exists, that the token's user has access to it, and ${isThere}`,
   };
   return { kind: "refused", status, reason: status in remedies ? `${reason}. ${remedies[status]}` : reason };
 }

@@ -15,7 +15,7 @@ test.each<[string, Fetch]>([
   clock.moveTo(9_999);
   expect(fetch.mock.calls[0]?.[1]?.signal?.aborted).toBe(false);
   clock.moveTo(10_000);
-  await expect(asking).rejects.toThrow("no answer within 10 s");
+  await expect(asking).rejects.toThrow("no response within 10 s");
   expect(fetch.mock.calls[0]?.[1]?.signal?.aborted).toBe(true);
 });
 
@@ -30,8 +30,8 @@ test("a body that breaks off fails a read, while a write keeps its status", asyn
   const clock = new VirtualClock(0);
   const broken = async () => new Response(new ReadableStream({ start: (it) => it.error(new Error("terminated")) }));
   const timed = timedFetch(broken, { clock, afterMs: 10_000 });
-  await expect(timed(url)).rejects.toThrow("cut off");
-  await expect(timed(`${url}graphql`, { method: "POST" })).rejects.toThrow("cut off");
+  await expect(timed(url)).rejects.toThrow("was truncated");
+  await expect(timed(`${url}graphql`, { method: "POST" })).rejects.toThrow("was truncated");
   const response = await timed(url, { method: "POST" });
   expect([response.status, clock.nextMs()]).toEqual([200, Infinity]);
   await expect(response.text()).rejects.toThrow("terminated");

@@ -16,7 +16,7 @@ export function timedFetch(fetch: Fetch, { clock, afterMs }: { clock: Clock; aft
         withBodyRead(await fetch(input, { ...init, signal: deadline.signal }), { isRead }),
       );
     } catch (error) {
-      if (error instanceof OverdueError) throw new DOMException(`no answer within ${afterMs / 1_000} s`, "TimeoutError");
+      if (error instanceof OverdueError) throw new DOMException(`no response within ${afterMs / 1_000} s`, "TimeoutError");
       signal.throwIfAborted();
       throw error;
     }
@@ -30,7 +30,7 @@ export function timedFetch(fetch: Fetch, { clock, afterMs }: { clock: Clock; aft
 async function withBodyRead(response: Response, { isRead }: { isRead: boolean }): Promise<Response> {
   if (response.body === null) return response;
   const body = await response.arrayBuffer().catch((error: unknown) => {
-    if (isRead && response.ok) throw new Error("the answer was cut off", { cause: error });
+    if (isRead && response.ok) throw new Error("the response was truncated", { cause: error });
     return new ReadableStream({ start: (it) => it.error(error) });
   });
   return Object.defineProperty(new Response(body, response), "url", { value: response.url });

@@ -25,7 +25,7 @@ export function unsentFailure(
   return {
     ...unsent,
     isUntrusted: true,
-    reason: `${title}'s certificate is from a CA that is not trusted (${code}). ${trustRemedy}`,
+    reason: `${title}'s certificate is signed by an untrusted CA (${code}). ${trustRemedy}`,
   };
 }
 

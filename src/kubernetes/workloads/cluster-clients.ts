@@ -63,7 +63,7 @@ export class ClusterClients {
   }
 
   #throughRancher(name: string, token: string) {
-    if (name === "") throw new Error(`its Cluster needs the label ${rancherIdLabel}, with an ID that no other Cluster has`);
+    if (name === "") throw new Error(`its Cluster needs the label ${rancherIdLabel}, with a unique ID`);
     const server = { name, server: `${this.#settings.rancherUrl}/k8s/clusters/${name}`, skipTLSVerify: false };
     return { name, server, user: { name, token } };
   }
@@ -71,7 +71,7 @@ export class ClusterClients {
   async #current(): Promise<Loaded> {
     const path = this.#settings.workloadKubeconfig || this.#settings.rancherTokenFile;
     const { ino, mtimeMs, size } = await stat(path).catch(() => {
-      throw new AccessFileError(`${path} does not exist. Create it, or the Secret that has it as a key`);
+      throw new AccessFileError(`${path} does not exist. Create the file, or the Secret that provides it`);
     });
     const version = `${ino} ${mtimeMs} ${size}`;
     if (this.#file?.version !== version) {
@@ -85,12 +85,14 @@ export class ClusterClients {
     if (this.#settings.workloadKubeconfig === "") {
       const token = (await readFile(path, "utf8")).trim().replace(/^Bearer\s+/i, "");
       if (!/^[!-~]+$/.test(token))
-        throw new AccessFileError(`${path} holds no token. Put only Rancher's bearer token there, in one line`);
+        throw new AccessFileError(
+          `${path} does not contain a valid token. It must contain only the Rancher bearer token, on one line`,
+        );
       return { token, kubeconfig: undefined, clients: new Map() };
     }
     // The parser's own error would quote the lines around the mistake, and those may have a token.
     const kubeconfig = await readKubeconfig(path).catch(() => {
-      throw new AccessFileError(`${path} is no valid kubeconfig. Check it with "kubectl config get-contexts"`);
+      throw new AccessFileError(`${path} is not a valid kubeconfig. Check it with "kubectl config get-contexts"`);
     });
     this.#contextNames = new Set(kubeconfig.getContexts().map((it) => it.name));
     return { token: "", kubeconfig, clients: new Map() };
@@ -101,9 +103,12 @@ export class ClusterClients {
 function contextOf(cluster: ClusterRecord, kubeconfig: KubeConfig) {
   const names = contextNamesOf(cluster);
   const [context] = names.flatMap((it) => kubeconfig.getContextObject(it) ?? []);
-  if (context === undefined) throw new Error(`the kubeconfig has no context for it. Add one with the name ${names.join(" or ")}`);
+  if (context === undefined)
+    throw new Error(`the kubeconfig has no context for this cluster. Add a context named ${names.join(" or ")}`);
   const [server, user] = [kubeconfig.getCluster(context.cluster), kubeconfig.getUser(context.user)];
   if (server === null || user === null)
-    throw new AccessFileError(`the context ${context.name} names a cluster or a user that the kubeconfig lacks. Add it`);
+    throw new AccessFileError(
+      `the context ${context.name} refers to a cluster or user that is not in the kubeconfig. Add the missing entry`,
+    );
   return { name: context.name, server, user };
 }

@@ -30,7 +30,7 @@ test("a cluster that hangs is given up, left alone, logged once, and then asked 
   const hanging = read();
   await expect.poll(() => tokens).toHaveLength(1);
   clock.moveTo(5_000);
-  expect((await hanging).problem).toContain("no answer within 5000 ms");
+  expect((await hanging).problem).toContain("no response within 5000 ms");
   expect(await read()).toEqual(await hanging);
   await writeFile(rancherTokenFile, "second");
   clock.moveTo(15_000);
@@ -75,10 +75,10 @@ test("each failed read is counted, and a token that expires during an outage is 
 });
 
 test.each([
-  [{ user: { exec: { command: "no-such-login" } } }, "credentials", /no-such-login.* no login plugins.* Put a token/],
-  [{ user: { tokenFile: "no-such-file" } }, "credentials", /no files of yours.* Put a token/],
-  [{ text: "users: [" }, "credentials", /is no valid kubeconfig/],
-  [{ context: "bergen" }, "other", /has no context for it/],
+  [{ user: { exec: { command: "no-such-login" } } }, "credentials", /no-such-login.* credential plugins.* Add a token/],
+  [{ user: { tokenFile: "no-such-file" } }, "credentials", /your local files.* Add a token/],
+  [{ text: "users: [" }, "credentials", /is not a valid kubeconfig/],
+  [{ context: "bergen" }, "other", /has no context for this cluster/],
 ])("a kubeconfig with %j counts as %s, and gets its own advice", async (parts, failure, advice) => {
   const { read, counted } = await withKubeconfig(parts);
   const problem = await read();

@@ -101,12 +101,12 @@ async function imagesIn(workloads: readonly Workload[], reading: Reading): Promi
 
 const remedies: Readonly<Record<number, string>> = {
   401: "Renew the token.",
-  403: "Give its user the role signalman-workload-reader on that cluster.",
-  404: "Check that the credentials lead to this cluster.",
+  403: "Grant its user the role signalman-workload-reader on that cluster.",
+  404: "Check that the credentials are for this cluster.",
 };
 
 const credentialsRemedy =
-  "Signalman's image has no login plugins and no files of yours. Put a token for this cluster into the kubeconfig, as docs/guide/workloads.md shows.";
+  "Signalman's image does not include credential plugins or your local files. Add a token for this cluster to the kubeconfig. See docs/guide/workloads.md.";
 
 function problemOf(error: unknown): string {
   const text = textOf(safeText(messageOf(error), false), limits.summaryMax)
