@@ -1,5 +1,5 @@
-# Commit statuses and pull-request comments for every GitRepo in fleet-default. Also sends a chat message when a commit is
-# deployed, fails or is rolled back, and when Fleet loses or regains access to a repository.
+# Posts commit statuses and pull request comments for every GitRepo in fleet-default. Also sends a chat message when a commit
+# is deployed, fails or is rolled back, and when Fleet loses or regains access to a repository.
 apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata:

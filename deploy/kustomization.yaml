@@ -1,4 +1,5 @@
-# The chart's defaults, for existing installs. A new install uses overlays/recommended: docs/reference/install.md#with-kubectl.
+# The chart's default settings, for existing installations. For a new installation, use overlays/recommended.
+# See docs/reference/install.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

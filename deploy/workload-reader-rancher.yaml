@@ -1,4 +1,4 @@
-# workload-reader.yaml as a cluster role of Rancher: docs/guide/workloads.md. Apply it on the management cluster.
+# The role in workload-reader.yaml as a Rancher RoleTemplate. Apply it to the management cluster. See docs/guide/workloads.md.
 apiVersion: management.cattle.io/v3
 kind: RoleTemplate
 metadata:

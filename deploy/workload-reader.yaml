@@ -1,5 +1,5 @@
-# The role with which Signalman reads a downstream cluster: docs/guide/workloads.md. Apply it there, not on the management cluster.
-# It allows no logs, no Events, no Secrets and no watch.
+# The role that Signalman uses to read a downstream cluster. Apply it to the downstream cluster, not the management cluster.
+# It does not allow watches or access to logs, Events or Secrets. See docs/guide/workloads.md.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

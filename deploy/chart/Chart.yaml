@@ -2,7 +2,7 @@ apiVersion: v2
 name: signalman
 description: Reports Rancher Fleet deployments to GitHub and webhooks.
 type: application
-# The chart and the program both use the version in package.json.
+# The chart version and the app version both match package.json.
 version: 0.5.0
 appVersion: 0.5.0
 kubeVersion: ">= 1.30.0-0"
@@ -10,11 +10,11 @@ kubeVersion: ">= 1.30.0-0"
 icon: data:image/svg+xml;base64,PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCAzMiAzMiI+PHJlY3Qgd2lkdGg9IjMyIiBoZWlnaHQ9IjMyIiByeD0iOCIgZmlsbD0iIzFkNWY1OCIvPjxwYXRoIGQ9Ik05IDI3VjZoMnYyMXoiIGZpbGw9IiNmZmYiLz48cGF0aCBkPSJNMTEgN2wxMyA0LjVMMTEgMTZ6IiBmaWxsPSIjZmZjMjQ3Ii8+PC9zdmc+
 keywords: [fleet, rancher, gitops, github, notifications]
 annotations:
-  # These are for Rancher's catalog. Its form is questions.yaml.
+  # Annotations for the Rancher catalog. The install form is defined in questions.yaml.
   catalog.cattle.io/display-name: Signalman
   catalog.cattle.io/namespace: signalman
   catalog.cattle.io/release-name: signalman
-  # The chart is offered only in the cluster `local`, where Fleet's controllers run.
+  # The chart is offered only in the `local` cluster, where the Fleet controllers run.
   catalog.cattle.io/scope: management
   catalog.cattle.io/kube-version: ">= 1.30.0-0"
   catalog.cattle.io/os: linux

@@ -1,297 +1,330 @@
-## All values, with their defaults. A value that is commented out has the default shown, but the chart can tell that it is not set.
+## Default values for the Signalman chart. Commented-out values show their defaults. They are left unset so that the
+## chart can detect whether you set them.
 ## `npm run generate` copies each description to README.md and values.schema.json.
 
-## Set `byApp` for a new install: a commit that changes a GitRepo gets a status for its apps, a comment and an entry in the history.
-## Signalman then uses only labelled Secrets of fleet-default, and no role is bound to `system:authenticated`.
-## It decides each value that is `auto`. `true` is the same, but a status is about the whole GitRepo.
-## `byAppIfNew` is the default of Rancher's form: `byApp` if the install began with it, and otherwise `false`.
+## Enables the recommended settings. Use `byApp` for a new installation: each commit that changes a GitRepo gets a
+## commit status for the apps that it changed, a pull request comment, and a history entry. Signalman then uses only
+## labeled Secrets in fleet-default, and no role is bound to `system:authenticated`. This setting determines every value
+## that is set to `auto`. `true` is like `byApp`, except that each commit status covers the entire GitRepo.
+## `byAppIfNew`, the default in the Rancher UI, means `byApp` if the release was first installed with it, and `false`
+## otherwise.
 # recommended: false
 
-## For a parent chart, whose dependency has `condition: signalman.enabled`.
+## Lets a parent chart disable Signalman. The dependency must have `condition: signalman.enabled`.
 # enabled: true
 
-## The image of all Pods.
+## Container image for all Pods.
 image:
-  ## The registry, if the repository names none.
+  ## Image registry. Used only if image.repository does not include a registry.
   registry: ""
-  ## The repository, without a tag. A released chart names its own image. For an image that you built, name where you pushed it.
+  ## Image repository, without a tag. A released chart defaults to the released image. If you built the image yourself,
+  ## set this to the repository that you pushed it to.
   repository: signalman
-  ## The tag. Empty: the chart's appVersion.
+  ## Image tag. Defaults to the chart's appVersion.
   tag: ""
-  ## Pins the image, such as `sha256:HASH`.
+  ## Image digest to pin, such as `sha256:HASH`.
   digest: ""
-  ## When the node pulls the image.
+  ## Image pull policy.
   pullPolicy: IfNotPresent
 
-## Pull Secrets in the release's namespace, each as a name or as `{ name: NAME }`.
+## Image pull Secrets in the release namespace. Each entry is a name or `{ name: NAME }`.
 imagePullSecrets: []
 
-## Signalman's own account on GitHub.
+## GitHub credentials for Signalman.
 github:
-  ## `false`: Signalman gets no GitHub credentials of its own. For installations that only send webhooks.
+  ## Provides Signalman with default GitHub credentials. Set to `false` if you only send webhooks.
   enabled: true
-  ## A Secret in the release's namespace, with APP_ID, PRIVATE_KEY and WEBHOOK_SECRET (from `signalman setup`) or GITHUB_TOKEN.
+  ## Name of a Secret in the release namespace that contains either APP_ID, PRIVATE_KEY and WEBHOOK_SECRET (created by
+  ## `signalman setup`), or GITHUB_TOKEN.
   secretName: signalman-github-app
 
-## Gitea in place of GitHub.
+## Settings for using Gitea instead of GitHub.
 gitea:
-  ## The server, such as `https://gitea.example.com`. clusterNotification then writes there, and `github` is not used.
+  ## URL of the Gitea server, such as `https://gitea.example.com`. If set, clusterNotification reports to this server,
+  ## and the `github` values are ignored.
   apiUrl: ""
-  ## A Secret in the release's namespace, with the key `token`. Signalman may read it, whatever secrets.namespaces says.
+  ## Name of a Secret in the release namespace that contains the key `token`. Signalman can read this Secret regardless
+  ## of secrets.namespaces.
   secretName: signalman-gitea
-  ## The host in the GitRepos' SSH addresses, if it differs from the server's.
+  ## Hostname in the SSH URLs of your GitRepos, if it differs from the hostname in gitea.apiUrl.
   sshHost: ""
 
-## GitLab in place of GitHub.
+## Settings for using GitLab instead of GitHub.
 gitlab:
-  ## The server, such as `https://gitlab.example.com`. clusterNotification then writes there, and `github` is not used.
+  ## URL of the GitLab server, such as `https://gitlab.example.com`. If set, clusterNotification reports to this server,
+  ## and the `github` values are ignored.
   apiUrl: ""
-  ## A Secret in the release's namespace, with the key `token`. Signalman may read it, whatever secrets.namespaces says.
+  ## Name of a Secret in the release namespace that contains the key `token`. Signalman can read this Secret regardless
+  ## of secrets.namespaces.
   secretName: signalman-gitlab
-  ## The host in the GitRepos' SSH addresses, if it differs from the server's.
+  ## Hostname in the SSH URLs of your GitRepos, if it differs from the hostname in gitlab.apiUrl.
   sshHost: ""
 
-## The URL at which GitHub reaches Signalman, such as `https://signalman.example.com`.
-## Empty: no Ingress is created, and no inbound traffic is needed.
+## Public URL where Signalman receives GitHub webhooks, such as `https://signalman.example.com`. If empty, no Ingress is
+## created and no inbound traffic is required.
 publicUrl: ""
 
-## The Ingress for GitHub's webhooks. It needs publicUrl.
+## Ingress for GitHub webhooks. Requires publicUrl.
 ingress:
-  ## `false`: you route publicUrl to the Service `signalman`, port 80.
+  ## Creates an Ingress if publicUrl is set. If `false`, you must route publicUrl to port 80 of the `signalman` Service
+  ## yourself.
   enabled: true
-  ## The IngressClass. Empty: the cluster's default.
+  ## IngressClass name. If empty, the cluster's default class is used.
   className: ""
-  ## Annotations of the Ingress.
+  ## Annotations to add to the Ingress.
   annotations: {}
-  ## The certificate's Secret. Empty: the controller's own certificate.
+  ## Name of the TLS Secret. If empty, the ingress controller's default certificate is used.
   tlsSecretName: ""
-  ## The type of the path. OpenShift needs `Prefix`: it makes no Route for an `Exact` path.
+  ## Ingress path type. Use `Prefix` on OpenShift, which does not create a Route for an `Exact` path.
   pathType: Exact
 
-## Which namespaces may report to which repositories, such as `team-a=acme/shop` or `team-*=acme/*`.
-## `team-a=acme/cart:comments` allows only comments on pull requests.
-## fleet-default and fleet-local may report to all repositories, unless an entry matches them.
+## Grants that allow namespaces to report to repositories, such as `team-a=acme/shop` or `team-*=acme/*`.
+## `team-a=acme/cart:comments` allows only pull request comments. fleet-default and fleet-local can report to all
+## repositories unless an entry matches them.
 repositoryPolicy: []
 
-## The Secrets that Notifications may use.
+## Controls which Secrets Notifications can use.
 secrets:
-  ## Namespaces in which Signalman may read the Secrets that Notifications refer to. `["*"]`: all.
+  ## Namespaces in which Signalman can read the Secrets that Notifications reference. Use `["*"]` for all namespaces.
   namespaces: auto
-  ## `true`: Notifications can use only the Secrets that have the label `signalman.dev/secret=true`.
+  ## If `true`, Notifications can use only Secrets with the label `signalman.dev/secret=true`.
   requireLabel: auto
 
-## The addresses that webhooks may be sent to.
+## Controls which addresses webhooks can be sent to.
 egress:
-  ## `true`: webhooks to private addresses are rejected too.
+  ## If `true`, webhooks to private IP addresses are also rejected.
   strict: false
-  ## Addresses, ranges and hosts to allow that would otherwise be rejected.
+  ## IP addresses, CIDR ranges and hostnames to allow that would otherwise be rejected.
   allow: []
 
-## The proxy for outbound requests.
+## Proxy settings for outbound requests.
 proxy:
-  ## The proxy for HTTPS requests, such as `http://proxy.example.com:3128`.
-  ## If its URL has a password, put it in the Secret github.secretName instead, as HTTPS_PROXY.
+  ## Proxy URL for HTTPS requests, such as `http://proxy.example.com:3128`. If the URL contains a password, store it as
+  ## HTTPS_PROXY in the Secret specified by github.secretName instead.
   https: ""
-  ## The proxy for HTTP requests. In that Secret, it is HTTP_PROXY.
+  ## Proxy URL for HTTP requests. If the URL contains a password, store it as HTTP_PROXY in the Secret specified by
+  ## github.secretName instead.
   http: ""
-  ## Hosts, addresses and ranges that bypass the proxy.
+  ## Hostnames, IP addresses and CIDR ranges that bypass the proxy.
   exclude: []
 
-## Read-only access to downstream clusters, for the causes that Pods show and the images that run.
+## Read-only access to downstream clusters, used to report Pod errors and running images.
 workloads:
-  ## The workspaces whose downstream clusters may be read, such as `[fleet-default]`.
+  ## Workspaces whose downstream clusters Signalman is allowed to read, such as `[fleet-default]`.
   workspaces: []
-  ## Such as `https://rancher.example.com`. Without one of the two Secrets, failures only link to their workload there.
+  ## URL of Rancher, such as `https://rancher.example.com`. Failure messages link to the workload in Rancher. To include
+  ## Pod errors, also set workloads.rancherTokenSecretName or workloads.kubeconfigSecretName.
   rancherUrl: ""
-  ## A Secret in the release's namespace, with a Rancher token in the key `token`.
+  ## Name of a Secret in the release namespace that contains a Rancher API token in the key `token`.
   rancherTokenSecretName: ""
-  ## In place of the token: a Secret in the release's namespace, with the key `kubeconfig`.
+  ## Name of a Secret in the release namespace that contains the key `kubeconfig`. An alternative to the Rancher token.
   kubeconfigSecretName: ""
 
-## The certificates of private CAs to trust.
+## Private CA certificates to trust.
 certificateAuthorities:
-  ## A ConfigMap in the release's namespace, with the certificates of private CAs to trust.
+  ## Name of a ConfigMap in the release namespace that contains private CA certificates to trust.
   configMapName: ""
-  ## The key of the certificates in that ConfigMap.
+  ## ConfigMap key that contains the CA certificates.
   key: ca.crt
 
-## Shard names. Each shard gets its own Deployment for the GitRepos with that name in the label `fleet.cattle.io/shard-ref`.
-## The Deployment for GitRepos without the label always exists.
+## Fleet shard names. Each shard gets a separate Deployment, which handles the GitRepos whose
+## `fleet.cattle.io/shard-ref` label matches the name. The Deployment for GitRepos without this label is always created.
 shards: []
 
-## The replicas of each shard. One is active, and the others stand by.
+## Number of replicas per shard. One replica is active, and the others are on standby.
 # replicaCount: 2
 
-## The resources of each replica.
+## Resource requests and limits for each replica.
 resources:
-  ## The requests of each replica.
+  ## Resource requests for each replica.
   requests:
     cpu: 100m
     memory: 280Mi
-  ## The limits of each replica.
+  ## Resource limits for each replica.
   limits:
     memory: 512Mi
 
-## The PodDisruptionBudget of each shard.
+## PodDisruptionBudget settings for each shard.
 # podDisruptionBudget:
 #   ## Creates a PodDisruptionBudget for each shard.
 #   enabled: true
-#   ## How many replicas a node drain may evict at a time, as a number or a percentage.
+#   ## Number or percentage of replicas that a node drain can evict at a time.
 #   maxUnavailable: 1
-#   ## In place of maxUnavailable: how many replicas must stay.
+#   ## Number or percentage of replicas that must remain available. An alternative to maxUnavailable.
 #   minAvailable: null
 
-## Labels of every object, including the Pods and the CRDs.
+## Labels to add to all objects, including Pods and CRDs.
 commonLabels: {}
-## Annotations of every object, including the Pods and the CRDs.
+## Annotations to add to all objects, including Pods and CRDs.
 commonAnnotations: {}
-## Labels of all Pods. They are not added to any selector.
+## Labels to add to all Pods. They are not added to selectors.
 podLabels: {}
-## Annotations of all Pods.
+## Annotations to add to all Pods.
 podAnnotations: {}
 
-## The ServiceAccounts `signalman` and `signalman-board`.
+## Settings for the `signalman` and `signalman-board` ServiceAccounts.
 serviceAccount:
-  ## Annotations of the ServiceAccounts, including the board's.
+  ## Annotations to add to the `signalman` and `signalman-board` ServiceAccounts.
   annotations: {}
 
-## The security context of all Pods. It is merged over `runAsNonRoot: true` and the seccomp profile `RuntimeDefault`.
+## Security context for all Pods. It is merged with the defaults: `runAsNonRoot: true` and the `RuntimeDefault` seccomp
+## profile.
 podSecurityContext:
-  ## The user. On OpenShift set it to null: OpenShift assigns the user.
+  ## User ID. Set to null on OpenShift, which assigns the user ID.
   runAsUser: 65532
-  ## The group. On OpenShift set it to null.
+  ## Group ID. Set to null on OpenShift.
   runAsGroup: 65532
 
-## The security context of all containers. It is merged over a read-only root, no privilege escalation and no capabilities.
+## Security context for all containers. It is merged with the defaults: a read-only root filesystem, no privilege
+## escalation, and all capabilities dropped.
 securityContext: {}
 
-## The node selector of all Pods.
+## Node selector for all Pods.
 nodeSelector: {}
-## The affinity of all Pods.
+## Affinity rules for all Pods.
 affinity: {}
-## The tolerations of all Pods.
+## Tolerations for all Pods.
 tolerations: []
-## The PriorityClass of all Pods.
+## PriorityClass name for all Pods.
 priorityClassName: ""
-## Whether two replicas on one node are avoided (`ScheduleAnyway`), forbidden (`DoNotSchedule`) or allowed (`""`).
+## Whether spreading replicas across nodes is preferred (`ScheduleAnyway`), required (`DoNotSchedule`) or disabled
+## (`""`).
 spreadOverNodes: ScheduleAnyway
-## Constraints for all Pods, in place of spreadOverNodes. One without a labelSelector gets that of its Deployment.
+## Topology spread constraints for all Pods. Replaces spreadOverNodes. A constraint without a labelSelector uses the
+## selector of its Deployment.
 topologySpreadConstraints: []
 
-## Names this installation in statuses, comments and events. Set it if two management clusters report to the same places.
+## Name that identifies this installation in statuses, comments and events. Set it if two management clusters report to
+## the same destinations.
 name: ""
-## `trace`, `debug`, `info`, `warn`, `error` or `fatal`.
+## Log level: `trace`, `debug`, `info`, `warn`, `error` or `fatal`.
 logLevel: info
-## Settings of `signalman run`, as a map of environment variables. The board gets only AGENT_CHECKIN_INTERVAL.
+## Settings for `signalman run`, as a map of environment variables. Only AGENT_CHECKIN_INTERVAL is also passed to the
+## board.
 env: {}
-## Environment variables of all containers, each with `name`, and `value` or `valueFrom`.
-## The board gets them too. To keep a credential out of its Pod, put it in the Secret github.secretName instead.
+## Additional environment variables for all containers, including the board. Each entry has `name` and either `value` or
+## `valueFrom`. To keep a credential out of the board's Pod, store it in the Secret specified by github.secretName
+## instead.
 extraEnv: []
-## More volumes of all Pods, including the board's.
+## Additional volumes for all Pods, including the board.
 extraVolumes: []
-## Where all containers mount extraVolumes.
+## Additional volume mounts for all containers. Each entry must reference a volume in extraVolumes.
 extraVolumeMounts: []
-## More manifests to install, each as an object or as text. Helm renders them as templates, so put Notifications in `notifications`.
+## Additional manifests to install, each as an object or a string. Helm renders them as templates, so define
+## Notifications in `notifications` instead.
 extraObjects: []
 
-## The CustomResourceDefinitions.
+## CustomResourceDefinition settings.
 crds:
-  ## `false`: you apply the CRDs yourself, before each install and upgrade. An uninstall never deletes them.
+  ## Installs and upgrades the CRDs. If `false`, you must apply them before each install and upgrade. Uninstalling the
+  ## chart never deletes them.
   install: true
 
-## The groups that may read Signalman's Leases. `status`, `history` and the board read them to see whether Signalman is running.
+## Groups that are allowed to read Signalman's Leases. `status`, `history` and the board read the Leases to check
+## whether Signalman is running.
 leaseReaderGroups: auto
 
-## The web page that shows what runs where.
+## The board, a web UI that shows what is deployed where.
 board:
-  ## Runs the board as a Deployment of its own, for all namespaces. It has no login and no Ingress.
+  ## Runs the board as a separate Deployment that shows all namespaces. The board has no authentication and no Ingress.
   enabled: false
-  ## The address at which people open the board. Statuses, comments, chat messages and alerts then link to it. Through Rancher:
+  ## URL where users open the board. If set, statuses, comments, chat messages and alerts link to it. For access through
+  ## Rancher, use a URL such as
   ## `https://rancher.example.com/k8s/clusters/local/api/v1/namespaces/signalman/services/http:signalman-board:80/proxy/`
   url: ""
-  ## The only sources that may reach it, as a NetworkPolicy's `from`: the API servers, or your proxy. Empty: it is closed.
-  ## On k3s and RKE2 an API server comes from its node's tunnel address, which is the first address of the node's podCIDR,
-  ## such as `[{ ipBlock: { cidr: 10.42.0.0/32 } }]`.
+  ## Sources that are allowed to connect to the board, such as the API servers or your proxy, in the format of a
+  ## NetworkPolicy `from` list. If empty, all sources are blocked. On k3s and RKE2, an API server connects from its
+  ## node's tunnel address, which is the first address of the node's podCIDR. Example:
+  ## `[{ ipBlock: { cidr: 10.42.0.0/32 } }]`.
   from: []
-  ## The resources of the board.
+  ## Resource requests and limits for the board.
   resources:
-    ## The requests of the board.
+    ## Resource requests for the board.
     requests:
       cpu: 20m
       memory: 150Mi
-    ## The limits of the board.
+    ## Resource limits for the board.
     limits:
       memory: 512Mi
 
-## The NetworkPolicy of the replicas.
+## NetworkPolicy for the Signalman replicas.
 networkPolicy:
-  ## Allows inbound GitHub webhooks and metrics requests, and all outbound traffic, also of the board.
+  ## Creates a NetworkPolicy that allows inbound GitHub webhooks and metrics requests. All outbound traffic is allowed,
+  ## including traffic from the board.
   enabled: false
-  ## The sources that may scrape metrics, as a NetworkPolicy's `from`. Empty: all sources.
+  ## Sources that are allowed to scrape metrics, in the format of a NetworkPolicy `from` list. If empty, all sources are
+  ## allowed.
   metricsFrom: []
 
-## Metrics for the Prometheus operator.
+## Metrics collection with the Prometheus Operator.
 podMonitor:
-  ## Creates a PodMonitor. This needs the Prometheus operator.
+  ## Creates a PodMonitor. Requires the Prometheus Operator.
   enabled: false
-  ## Labels of the PodMonitor. A kube-prometheus-stack ignores objects without the name of its Helm release.
-  ## The default is the name that it has from Rancher 2.15 on. Rancher's older chart accepts any labels.
+  ## Labels to add to the PodMonitor. kube-prometheus-stack selects only objects whose `release` label matches its Helm
+  ## release name. The default matches the release name in Rancher 2.15 and later. The older Rancher monitoring chart
+  ## accepts any labels.
   labels:
     release: kube-prometheus-stack
 
 ## Alerts about Signalman itself.
 alerts:
-  ## Creates a PrometheusRule with alerts about Signalman itself. This needs the Prometheus operator.
+  ## Creates a PrometheusRule with alerts about Signalman itself. Requires the Prometheus Operator.
   enabled: false
-  ## Labels of the PrometheusRules. See podMonitor.labels.
+  ## Labels to add to the PrometheusRules. See podMonitor.labels.
   labels:
     release: kube-prometheus-stack
 
 ## Alerts about your apps.
 appAlerts:
-  ## An alert for each app that fails, and each silent cluster. It also turns on podMonitor and alerts.
-  ## All who can read the metrics see the names of the apps and clusters.
+  ## Creates alerts for failing apps and offline clusters. Also enables podMonitor and alerts. Anyone who can read the
+  ## metrics can see the app and cluster names.
   enabled: false
-  ## A test alert.
+  ## Test alert settings.
   trial:
-    ## `true`: FleetAppFailing fires for a made-up app in production, until you set this to `false` again.
+    ## If `true`, a FleetAppFailing test alert fires for a sample app in production until you set this back to `false`.
     enabled: false
-    ## Labels that your routes ask for, such as `app_namespace: payments`.
+    ## Labels to add to the test alert so that it matches your routes, such as `app_namespace: payments`.
     labels: {}
 
-## The Grafana dashboard.
+## Grafana dashboard settings.
 dashboard:
-  ## Creates a ConfigMap with a dashboard for Grafana's sidecar.
+  ## Creates a ConfigMap with a dashboard for the Grafana sidecar to load.
   enabled: false
-  ## Its namespace. Empty: the release's. Rancher's older monitoring chart looks only in cattle-dashboards.
+  ## Namespace of the dashboard ConfigMap. Defaults to the release namespace. The older Rancher monitoring chart loads
+  ## dashboards only from cattle-dashboards.
   namespace: ""
-  ## The labels by which the sidecar finds it.
+  ## Labels that the Grafana sidecar uses to discover the ConfigMap.
   labels:
     grafana_dashboard: "1"
 
-## Backups with rancher-backup.
+## Backup settings for rancher-backup.
 rancherBackup:
-  ## Creates the ResourceSet `signalman`, for a Backup to name. This needs rancher-backup.
+  ## Creates the `signalman` ResourceSet, which a Backup can reference. Requires rancher-backup.
   enabled: false
 
-## A first ClusterNotification.
+## The default ClusterNotification.
 clusterNotification:
-  ## Writes commit statuses and pull-request comments in every namespace that repositoryPolicy allows. The first install needs `--wait`.
-  ## The object is kept if you uninstall or set this to `false`. To remove it: `kubectl delete clusternotification NAME`.
+  ## Creates a ClusterNotification that posts commit statuses and pull request comments for every namespace that
+  ## repositoryPolicy allows. The first install requires `--wait`. The object is kept if you uninstall the chart or set
+  ## this to `false`. To remove it, run `kubectl delete clusternotification NAME`.
   enabled: auto
-  ## The name of the ClusterNotification.
+  ## Name of the ClusterNotification.
   name: deployments
-  ## `unchanged` for each destination that does not set it. `skip`: a GitRepo that a commit does not change is left out.
+  ## Default `unchanged` setting for each destination. With `skip`, a commit is not reported for GitRepos that it does
+  ## not change.
   unchanged: auto
-  ## `announceFailures` for each pullRequestComment that does not set it: a failure gets a new comment that mentions the author.
+  ## Default `announceFailures` setting for each pullRequestComment. If `true`, a failure is posted as a new comment
+  ## that mentions the author.
   announceFailures: auto
-  ## Adds the destination `history`, which keeps what runs where and the last rollouts, unless `spec` has one.
-  ## It also selects all HelmOps, unless `spec` has `gitRepos`, `helmOps` or a webhook.
+  ## Adds a `history` destination, which records what is deployed where and the recent rollouts, unless `spec` already
+  ## has one. Also selects all HelmOps, unless `spec` contains `gitRepos`, `helmOps` or a webhook.
   history: auto
-  ## `scope` for each commitStatus and checkRun that does not set it. `apps`: a commit gets the outcome of the apps that it changed.
+  ## Default `scope` setting for each commitStatus and checkRun. With `apps`, a commit's status covers only the apps
+  ## that it changed.
   scope: auto
-  ## Its spec. Your own list of destinations replaces the status and the comment, so put a chat or a webhook into `notifications`.
-  ## With gitea.apiUrl or gitlab.apiUrl, each git host destination without `apiUrl` and `auth` gets that server and its token.
+  ## Spec of the ClusterNotification. A custom list of destinations replaces the default commit status and comment, so
+  ## add chat and webhook destinations to `notifications` instead. If gitea.apiUrl or gitlab.apiUrl is set, each Git
+  ## host destination without `apiUrl` and `auth` uses that server and its token.
   spec:
     destinations:
       - name: status
@@ -301,18 +334,18 @@ clusterNotification:
         github:
           pullRequestComment: {}
 
-## More Notifications and ClusterNotifications, as manifests: `{ metadata: { name: NAME, namespace: NAMESPACE }, spec: SPEC }`.
-## `apiVersion` and `kind: Notification` may be left out. The first install needs `--wait`.
-## An object is deleted if you remove its entry, or uninstall.
+## Additional Notifications and ClusterNotifications, as manifests:
+## `{ metadata: { name: NAME, namespace: NAMESPACE }, spec: SPEC }`. You can omit `apiVersion` and `kind: Notification`.
+## The first install requires `--wait`. An object is deleted when you remove its entry or uninstall the chart.
 notifications: []
 
-## Values that are shared with a parent chart, Fleet and Rancher. Others than these are ignored.
+## Values shared with a parent chart, Fleet and Rancher. Any other global values are ignored.
 global:
-  ## Replaces image.registry. It does not replace a registry that image.repository names.
+  ## Overrides image.registry. It does not override a registry that is part of image.repository.
   imageRegistry: ""
-  ## Pull Secrets in addition to imagePullSecrets.
+  ## Image pull Secrets to use in addition to imagePullSecrets.
   imagePullSecrets: []
-  ## Values that Rancher fills in.
+  ## Values set by Rancher.
   cattle:
-    ## Replaces image.registry and global.imageRegistry. Rancher fills this in.
+    ## Overrides image.registry and global.imageRegistry. Rancher sets this value.
     systemDefaultRegistry: ""

@@ -51,7 +51,7 @@ function withDescriptions(text: string, values: readonly ChartValue[]): string {
   };
   const descriptions = new Map([
     ...values.map((it) => [it.path, it.description] as const),
-    ...Object.entries(aliases).map(([path, name]) => [path, `An alias of ${name}.`] as const),
+    ...Object.entries(aliases).map(([path, name]) => [path, `Alias for ${name}.`] as const),
     ...Object.entries(unsupported).map(([path, { remedy }]) => [path, `Not supported. ${remedy}`] as const),
   ]);
   const json = JSON.stringify(describeSchema(JSON.parse(text) as ValuesSchema, descriptions), null, 2);

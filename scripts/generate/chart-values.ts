@@ -47,7 +47,8 @@ export function describeSchema(schema: ValuesSchema, descriptions: ReadonlyMap<s
     const children = Object.entries(parent.properties).map(([name, { description: _old, ...child }]) => {
       const path = `${prefix}${name}`;
       const description = descriptions.get(path);
-      if (description === undefined) throw new Error(`${path} has no description. Write "## ..." above it in values.yaml.`);
+      if (description === undefined)
+        throw new Error(`${path} has no description. Add a "## ..." comment above it in values.yaml.`);
       unused.delete(path);
       return [name, { description, ...describeChildren(child, `${path}.`) }] as const;
     });

@@ -88,7 +88,7 @@ const now: readonly Panel[] = [
   number(
     {
       title: "Lease held",
-      description: "1 for each shard whose Lease a replica holds. At 0, nothing is reported for the shard.",
+      description: "1 if a replica holds the Lease for the shard. If 0, nothing is being reported for that shard.",
       expression: `max by (shard) (${of("signalman_lease_held")})`,
       legend: "{{shard}}",
     },
@@ -97,15 +97,15 @@ const now: readonly Panel[] = [
   number(
     {
       title: "Failing streams",
-      description: "`kubectl get deliveries -A` shows which streams fail, and why.",
+      description: "Run `kubectl get deliveries -A` to see which streams are failing and why.",
       expression: `sum(${of("signalman_streams", 'state="failing"')})`,
     },
     { bad: 1 },
   ),
   number(
     {
-      title: "Given up in the last 24 h",
-      description: "Messages that could not be delivered for 72 h, or were dropped from a full queue.",
+      title: "Messages lost (24h)",
+      description: "Messages that could not be delivered for 72 hours or were dropped from a full queue.",
       expression: `sum(increase(${of("signalman_messages_total", 'outcome="abandoned"')}[1d])) + sum(increase(${of("signalman_messages_withheld_total", 'reason="fellOff"')}[1d]))`,
     },
     { bad: 1 },
@@ -113,15 +113,16 @@ const now: readonly Panel[] = [
   number(
     {
       title: "GitHub rate limit remaining",
-      description: "Requests left in GitHub's hourly limit, for the installation that has the fewest.",
+      description: "Requests remaining in the hourly GitHub rate limit. Shows the lowest value across GitHub App installations.",
       expression: `min(${of("signalman_github_rate_remaining")})`,
     },
     { bad: 1_000, isLessWorse: true },
   ),
   number(
     {
-      title: "Longest silence of the API server",
-      description: "Time since a watch last received anything. Above 5 min, the data about its resource is stale.",
+      title: "Time since last watch update",
+      description:
+        "Longest time since any watch received data from the API server. After 5 minutes, the data is considered stale.",
       expression: `max(time() - (${of("signalman_watch_last_heard_timestamp_seconds")} > 0))`,
       unit: "s",
     },
@@ -129,8 +130,8 @@ const now: readonly Panel[] = [
   ),
   number(
     {
-      title: "Defects in the last 24 h",
-      description: "GitRepos that a bug kept Signalman from evaluating. The log names them. Please report the bug.",
+      title: "Internal errors (24h)",
+      description: "GitRepo evaluations that failed because of a bug in Signalman. Check the logs, and please report the bug.",
       expression: `sum(increase(${of("signalman_defects_total")}[1d]))`,
     },
     { bad: 1 },
@@ -140,8 +141,7 @@ const now: readonly Panel[] = [
 const failingApps = course(
   {
     title: "Failing apps",
-    description:
-      "One bar for each app and stage, after its grace period. Empty unless the chart's value `appAlerts.enabled` is set.",
+    description: "One bar for each app and stage, after its grace period. Requires the chart value `appAlerts.enabled`.",
     expression: `max by (app, stage, harm) (${of("signalman_app_failing")})`,
     legend: "{{app}} {{stage}}: {{harm}}",
   },
@@ -152,15 +152,16 @@ const rollouts: readonly Panel[] = [
   course(
     {
       title: "Rollouts",
-      description: "Outcomes of the GitRepos and targets that have the destination `history`.",
+      description: "Rollout outcomes for GitRepos and targets that have a `history` destination.",
       expression: counted("outcome", of("signalman_rollouts_total")),
       legend: "{{outcome}}",
     },
     GraphDrawStyle.Bars,
   ),
   course({
-    title: "Duration of a rollout (median)",
-    description: "Time from its start to its first outcome, with the settle time: median of the last 6 hours.",
+    title: "Rollout duration (median)",
+    description:
+      "Time from the start of a rollout to its first outcome, including the settle time. Median over the last 6 hours.",
     expression: `histogram_quantile(0.5, sum by (outcome, le) (increase(${of("signalman_rollout_seconds_bucket")}[6h])))`,
     legend: "{{outcome}}",
     unit: "s",
@@ -179,8 +180,9 @@ const messages: readonly Panel[] = [
   ),
   course(
     {
-      title: "Not delivered at the first attempt",
-      description: "retried and unknown: sent again automatically. parked: waits for a fix. abandoned: lost.",
+      title: "Unsuccessful delivery attempts",
+      description:
+        "`retried` and `unknown` messages are resent automatically, `parked` ones need a fix, and `abandoned` ones are lost.",
       expression: counted("outcome", of("signalman_messages_total", 'outcome!="delivered"')),
       legend: "{{outcome}}",
     },
@@ -188,7 +190,7 @@ const messages: readonly Panel[] = [
   ),
   course({
     title: "Delivery latency (p95)",
-    description: "Time from the creation of a message to its acknowledgement: 95th percentile of the last hour.",
+    description: "Time from the creation of a message to its acknowledgment. 95th percentile over the last hour.",
     expression: `histogram_quantile(0.95, sum by (destination, le) (increase(${of("signalman_delivery_seconds_bucket")}[1h])))`,
     legend: "{{destination}}",
     unit: "s",
@@ -205,7 +207,7 @@ const surroundings: readonly Panel[] = [
   course(
     {
       title: "Requests to GitHub",
-      description: "By status class. 403 and 429 can be rate limits; Signalman then waits.",
+      description: "By status class. 403 and 429 can indicate rate limiting, in which case Signalman backs off.",
       expression: counted("status", of("signalman_github_requests_total")),
       legend: "{{status}}",
     },
@@ -213,14 +215,14 @@ const surroundings: readonly Panel[] = [
   ),
   course({
     title: "GitHub rate limit remaining",
-    description: "By installation of the GitHub App. Below 1,500, history lookups wait so that writes can continue.",
+    description: "By GitHub App installation. Below 1,500, history lookups are paused so that writes can continue.",
     expression: `min by (installation) (${of("signalman_github_rate_remaining")})`,
     legend: "{{installation}}",
   }),
   course(
     {
-      title: "Lists and watches that failed",
-      description: "By resource. A few at a restart of the API server are normal.",
+      title: "Failed list and watch requests",
+      description: "By resource. A few failures are normal when the API server restarts.",
       expression: counted("resource", of("signalman_watch_failures_total")),
       legend: "{{resource}}",
     },
@@ -228,7 +230,7 @@ const surroundings: readonly Panel[] = [
   ),
   course({
     title: "Memory",
-    description: "By Pod. Memory grows with the number of Fleet objects, not with time.",
+    description: "By Pod. Memory usage grows with the number of Fleet objects, not with time.",
     expression: `max by (pod) (${of("process_resident_memory_bytes", 'pod=~"signalman-.*"')})`,
     legend: "{{pod}}",
     unit: "bytes",
@@ -255,7 +257,7 @@ export function dashboard(): string {
   const made: Dashboard = {
     uid: "signalman",
     title: "Signalman",
-    description: "Shows whether Fleet's deployments are reported, and what delays the reports.",
+    description: "Shows whether Fleet deployments are being reported and what is delaying the reports.",
     tags: ["fleet"],
     schemaVersion: 39,
     refresh: "1m",

@@ -1,9 +1,9 @@
-# Signalman's alerts, as a plain Prometheus rule file. test/repository/alerts/ checks with promtool when each alert fires and when not.
+# Alerts about Signalman itself, as a Prometheus rule file. The tests in test/repository/alerts/ check them with promtool.
 groups:
   - name: signalman
     rules:
-      # Every shard seen in the last day must have a Lease holder. The range is needed: a shard without replicas has no series.
-      # Without any series the alert would have no namespace, and no AlertmanagerConfig would get it. The chart sets its own.
+      # Every shard seen in the last day must have a Lease holder. The range covers shards with no replicas, which have no series.
+      # With no series, the alert would have no namespace label and match no AlertmanagerConfig, so the chart sets that label.
       - alert: SignalmanNobodyWorks
         expr: |
           group by (cluster, namespace, shard) (present_over_time(signalman_lease_held[1d]))
@@ -13,8 +13,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Either no replica holds the Lease and nothing is reported, or the Lease holder cannot be scraped.
-          description: Check the Pods and their logs. If you removed a shard, its alert ends after a day.
+          summary: No replica holds the Lease, so nothing is being reported, or Prometheus cannot scrape the Lease holder.
+          description: Check the Pods and their logs. If you removed a shard, its alert resolves after one day.
       # signalman_streams exists only after the Deliveries are loaded.
       - alert: SignalmanNotLoaded
         expr: signalman_lease_held == 1 unless ignoring (shard, state) signalman_streams
@@ -22,51 +22,51 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The Deliveries cannot be read, so nothing is reported.
-          description: The Pod's log has the reason. Usually a permission or the CustomResourceDefinition is missing; apply the manifests again.
+          summary: Signalman cannot read its Delivery objects, so nothing is being reported.
+          description: Check the Pod logs for the reason. Usually a permission or the CustomResourceDefinition is missing. If so, reapply the manifests.
       - alert: SignalmanNotStored
         expr: increase(signalman_delivery_writes_total{outcome="failed"}[5m]) > 0
         for: 15m
         labels:
           severity: critical
         annotations:
-          summary: A Delivery cannot be written, so the messages that wait for this write are not sent.
-          description: The Pod's log names the Delivery and the API server's reason. Usually a permission is missing, a quota is full, or an admission policy denies the write.
-      # The timestamp of a watch is 0 while its first list is read.
+          summary: Signalman cannot save a Delivery object, so messages that depend on it are not being sent.
+          description: Check the Pod logs for the Delivery name and the API server error. Usually a permission is missing, a quota is exceeded, or an admission policy denies the write.
+      # The timestamp of a watch is 0 until its initial list completes.
       - alert: SignalmanWatchDead
         expr: time() - signalman_watch_last_heard_timestamp_seconds > 300
         for: 5m
         labels:
           severity: critical
         annotations:
-          summary: A resource cannot be watched, so Signalman does not see its changes.
-          description: The Pod's log has the reason. Usually a permission or a CustomResourceDefinition (Signalman's or Fleet's) is missing.
+          summary: Signalman cannot watch a resource, so it is not receiving updates for that resource.
+          description: Check the Pod logs for the reason. Usually a permission or a Signalman or Fleet CustomResourceDefinition is missing.
       - alert: SignalmanStreamsFailing
         expr: signalman_streams{state="failing"} > 0
         for: 15m
         labels:
           severity: warning
         annotations:
-          summary: A receiver is down, or a problem such as a wrong token must be fixed.
-          description: The condition `Delivering` of the Notification has the reason and the remedy; `kubectl get deliveries -A` shows which Deliveries fail.
-      # The delay lets somebody apply a Notification first, and its Secret afterwards.
+          summary: Messages cannot be delivered because a receiver is down or because of a configuration error, such as an invalid token.
+          description: Check the `Delivering` condition of the Notification for the reason and the fix. Run `kubectl get deliveries -A` to see which Deliveries are failing.
+      # The delay allows a Notification to be applied before its Secret.
       - alert: SignalmanCannotSend
         expr: signalman_notifications_unable > 0
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: A Notification lacks a Secret, or credentials for a git host, so its next message will not arrive.
-          description: "`signalman doctor` names the Notification and the remedy. So does its condition `Delivering`."
-      # The delay lets somebody apply an override first, and its default afterwards.
+          summary: A Notification is missing a Secret or Git host credentials, so its next message will fail.
+          description: Run `signalman doctor` to find the Notification and the fix, or check the `Delivering` condition of your Notifications.
+      # The delay allows an override to be applied before the ClusterNotification that it overrides.
       - alert: SignalmanNotificationInvalid
         expr: signalman_notifications_invalid > 0
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: A Notification is invalid. Its last valid spec stays in effect, if it has one.
-          description: "`signalman doctor` names the Notification, the problem and the generation in effect. So does its condition `Ready`."
+          summary: A Notification is invalid. Its last valid spec, if any, remains in effect.
+          description: Run `signalman doctor` to find the Notification, the error and the generation in effect, or check the `Ready` condition of your Notifications.
       - alert: SignalmanMessagesLost
         expr: |
           increase(signalman_messages_total{outcome="abandoned"}[1h]) > 0
@@ -74,9 +74,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Messages were dropped, because their receiver did not accept them for 72 h or their queue was full.
-          description: A Warning event of the Notification names the destination. Fix its receiver. If only the newest state matters, set `order` to `latest`.
-      # Clusters are read only during rollouts, so the failures do not last long enough for a `for`.
+          summary: Messages were dropped because the receiver did not accept them for 72 hours or the queue was full.
+          description: A Warning event on the Notification identifies the destination. Fix its receiver. If only the latest state matters, set `order` to `latest`.
+      # Clusters are read only during rollouts, so the failures do not last long enough for a `for` clause.
       - alert: SignalmanWorkloadAccessLost
         expr: |
           increase(signalman_workload_read_failures_total{reason="credentials"}[1h]) > 0
@@ -84,13 +84,13 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The access to a downstream cluster is lost, so reports lack the causes from Pods and the images.
-          description: The Pod's log names the cluster. Renew its token, or give its user the role `signalman-workload-reader` again. The alert ends an hour after the last failed read, also if nothing was fixed.
-      # A GitRepo that cannot be judged is tried again every 5 min.
+          summary: Signalman has lost access to a downstream cluster, so reports do not include Pod errors or running images.
+          description: Check the Pod logs for the cluster name. Renew the token, or grant its user the `signalman-workload-reader` role again. The alert resolves one hour after the last failed read, even if the problem is not fixed.
+      # A failed evaluation of a GitRepo is retried every 5 minutes.
       - alert: SignalmanDefect
         expr: increase(signalman_defects_total[15m]) > 0
         labels:
           severity: warning
         annotations:
-          summary: A bug in Signalman prevents new reports about a GitRepo.
-          description: The Pod's log names the GitRepo. Please report the bug and include the log.
+          summary: A bug in Signalman is preventing new reports for a GitRepo.
+          description: Check the Pod logs for the GitRepo name. Please report the bug and include the logs.

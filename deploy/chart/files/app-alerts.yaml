@@ -1,7 +1,7 @@
-# The alerts of failing apps and silent clusters, as a plain Prometheus rule file. They need `signalman run --app-metrics`.
+# Alerts for failing apps and offline clusters, as a Prometheus rule file. They require `signalman run --app-metrics`.
 #
-# They have no `for`, because a series begins only after its grace period. They drop the labels of Signalman's Pod and shard, so a
-# failover makes no new alert. While no replica knows the apps, an alert that is open stays open, for at most a day.
+# The rules have no `for` clause, because a series appears only after the grace period. They drop the Pod and shard labels, so a
+# failover does not create a new alert. While no replica reports app metrics, a firing alert keeps firing for up to one day.
 groups:
   - name: signalman-apps
     rules:
@@ -18,8 +18,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ if eq $labels.harm "blocked" }}Fleet cannot apply commits for {{ $labels.app }}{{ else }}{{ $labels.app }} fails{{ end }}{{ with $labels.stage }} in {{ . }}{{ end }}.'
-          description: '`signalman status {{ $labels.gitrepo_namespace }}/{{ $labels.gitrepo }}` and the board show the clusters and the cause.'
+          summary: '{{ if eq $labels.harm "blocked" }}Fleet cannot apply commits for {{ $labels.app }}{{ else }}{{ $labels.app }} is failing{{ end }}{{ with $labels.stage }} in {{ . }}{{ end }}.'
+          description: 'To see the affected clusters and the cause, run `signalman status {{ $labels.gitrepo_namespace }}/{{ $labels.gitrepo }}` or open the board.'
       - alert: FleetAppEdited
         expr: |
           max by (cluster, namespace, gitrepo_namespace, gitrepo, target, bundle, app, stage, production, app_namespace, harm) (
@@ -31,12 +31,12 @@ groups:
             )
           )
         labels:
-          # Rancher's Alertmanager holds back the severity info, until some other app fails.
+          # Not `info`, because Alertmanager in Rancher inhibits that severity until another app fails.
           severity: warning
         annotations:
-          summary: '{{ $labels.app }} was changed outside git{{ with $labels.stage }} in {{ . }}{{ end }}.'
-          description: '`signalman status {{ $labels.gitrepo_namespace }}/{{ $labels.gitrepo }}` and the board show the clusters and the cause.'
-      # A pager calls nobody for an alert that is open. So an outage that grows gets a further one.
+          summary: '{{ $labels.app }} was modified outside Git{{ with $labels.stage }} in {{ . }}{{ end }}.'
+          description: 'To see the affected clusters and the cause, run `signalman status {{ $labels.gitrepo_namespace }}/{{ $labels.gitrepo }}` or open the board.'
+      # An alert that is already open does not page again, so a worsening outage fires an additional alert.
       - alert: FleetAppWorse
         expr: |
           max by (cluster, namespace, gitrepo_namespace, gitrepo, target, bundle, app, stage, production, app_namespace, harm, step) (
@@ -50,12 +50,12 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'The outage of {{ $labels.app }}{{ with $labels.stage }} in {{ . }}{{ end }} has grown.'
-          description: '`signalman status {{ $labels.gitrepo_namespace }}/{{ $labels.gitrepo }}` and the board show the clusters and the cause.'
+          summary: 'The outage of {{ $labels.app }}{{ with $labels.stage }} in {{ . }}{{ end }} has worsened.'
+          description: 'To see the affected clusters and the cause, run `signalman status {{ $labels.gitrepo_namespace }}/{{ $labels.gitrepo }}` or open the board.'
   - name: signalman-clusters
     rules:
-      # The first part keeps an open alert with its labels, because a new Lease holder may group the outages in another way. The
-      # second part opens one only for a cluster that was seen to check in, so that the first scrape calls nobody.
+      # The first part preserves the labels of a firing alert, because a new Lease holder might group outages differently. The
+      # second part fires only for a cluster that was previously online, so that the first scrape does not page anyone.
       - alert: FleetClusterSilent
         expr: |
           max by (cluster, namespace, workspace, fleet_cluster, display_name, stage, production, outage) (
@@ -78,5 +78,5 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'Cluster {{ $labels.display_name }}{{ with $labels.stage }} ({{ . }}){{ end }} has stopped checking in.'
-          description: 'No change arrives there, and apps may be down. `signalman status -n {{ $labels.workspace }} --cluster {{ $labels.fleet_cluster }}` lists them.'
+          summary: 'Cluster {{ $labels.display_name }}{{ with $labels.stage }} ({{ . }}){{ end }} is offline.'
+          description: 'The cluster has stopped checking in. Changes cannot be deployed to it, and its apps might be down. To list the apps, run `signalman status -n {{ $labels.workspace }} --cluster {{ $labels.fleet_cluster }}`.'

@@ -1,4 +1,4 @@
-# What `auto` in values.yaml stands for. Installations rely on both sides, so a change here changes them at their next upgrade.
+# What `auto` in values.yaml resolves to. Changing either default affects existing installations at their next upgrade.
 secrets.namespaces: { recommended: [fleet-default], otherwise: ["*"] }
 secrets.requireLabel: { recommended: true, otherwise: false }
 leaseReaderGroups: { recommended: [], otherwise: ["system:authenticated"] }

@@ -20,7 +20,7 @@ An option that ends with "=" is joined to its value. Only the chart's own text m
   {{- $arguments := ternary (list (print $option (first $values))) (concat (compact (list $option)) $values) (hasSuffix "=" $option) -}}
   {{- range $arguments }}{{ $words = append $words (include "signalman.word" .) }}{{ end -}}
 {{- end -}}
-{{- ternary (join " " $words) "# No command is shown, because a value begins with a dash or has a control character." $isSafe -}}
+{{- ternary (join " " $words) "# No command is shown, because a value starts with a dash or contains a control character." $isSafe -}}
 {{- end }}
 
 {{/* A value as one shell word on one line, in single quotes if it needs them. Sentences use it too, so that no value can add a line. */}}

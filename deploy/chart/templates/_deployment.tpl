@@ -23,7 +23,7 @@ spec:
       {{- include "signalman.podMetadata" $pod | nindent 6 }}
     spec:
       serviceAccountName: signalman
-      # SIGTERM: work in flight is finished or abandoned within 10 s, then the cursors are written and the Lease released.
+      # On SIGTERM, Signalman finishes or cancels in-flight work within 10 seconds, saves its cursors and releases the Lease.
       terminationGracePeriodSeconds: 30
       {{- with and (not $values.topologySpreadConstraints) $values.spreadOverNodes }}
       # Replicas are spread so that one failed node does not stop them all.
@@ -80,10 +80,10 @@ spec:
           envFrom:
             - secretRef:
                 name: {{ $values.github.secretName }}
-                # The Secret may be created later, and is not needed if you only send webhooks.
+                # The Secret can be created later. It is not required if you only send webhooks.
                 optional: true
           {{- end }}
-          # The reason for an exit then also appears in `kubectl describe pod`.
+          # Shows the reason for a crash in `kubectl describe pod`.
           terminationMessagePolicy: FallbackToLogsOnError
           ports:
             - name: hooks
@@ -116,7 +116,7 @@ spec:
           {{- if or $hasGitHub $workloadsSecret $values.certificateAuthorities.configMapName $values.extraVolumeMounts }}
           volumeMounts:
             {{- if $hasGitHub }}
-            # If this Secret changes, `run` exits and is restarted, because a container gets its variables only at startup.
+            # If this Secret changes, Signalman exits and is restarted, because environment variables are set only at startup.
             - name: github
               mountPath: /etc/signalman/github
               readOnly: true
@@ -147,7 +147,7 @@ spec:
         - name: workloads
           secret:
             secretName: {{ . | quote }}
-            # Reports go on without it.
+            # Reporting continues if this Secret is missing.
             optional: true
         {{- end }}
         {{- if $values.certificateAuthorities.configMapName }}

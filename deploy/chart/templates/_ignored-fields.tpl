@@ -12,12 +12,12 @@ signalman.notificationsAfterwards. They are warnings, because values that an ear
 {{- range $index, $entry := .root.Values.notifications -}}
   {{- range $field, $_ := omit .metadata "name" "namespace" "labels" "annotations" -}}
     {{- if not (has $field $addedFields) -}}
-      {{- $remedy := ternary "It belongs under spec." "Write name, namespace, labels or annotations, or remove it." (has $field $specFields) -}}
+      {{- $remedy := ternary "Move it to spec." "Use name, namespace, labels or annotations, or remove the field." (has $field $specFields) -}}
       {{- $lines = append $lines (printf "notifications[%d].metadata has the field %s, which is ignored. %s" $index (include "signalman.word" $field) $remedy) -}}
     {{- end -}}
   {{- end -}}
   {{- if and (eq (toString (.spec).overrides) .metadata.name) (not (has .metadata.name $defaults)) -}}
-    {{- $lines = append $lines (printf "notifications[%d] overrides nothing: spec.overrides is its own name, %s, and no ClusterNotification has that name. Write the name of the one that it overrides, or remove the field." $index .metadata.name) -}}
+    {{- $lines = append $lines (printf "notifications[%d] overrides nothing: spec.overrides is its own name, %s, and no ClusterNotification has that name. Set it to the name of the ClusterNotification to override, or remove the field." $index .metadata.name) -}}
   {{- end -}}
 {{- end -}}
 {{- toJson $lines -}}

@@ -25,7 +25,7 @@ The Notifications and ClusterNotifications that the values ask for, by signalman
   {{- $object := dict "place" $place "kind" ($entry.kind | default "Notification") "metadata" $metadata "spec" $entry.spec -}}
   {{- $name := include "signalman.nameOf" $object -}}
   {{- with get $wanted $name -}}
-    {{- fail (printf "%s and %s are both the %s. Give %s another metadata.name." .place $place $name $place) -}}
+    {{- fail (printf "%s and %s both define the %s. Change metadata.name in %s." .place $place $name $place) -}}
   {{- end -}}
   {{- $_ := set $wanted $name $object -}}
 {{- end -}}
@@ -34,10 +34,10 @@ The Notifications and ClusterNotifications that the values ask for, by signalman
 
 {{/* Refuses an `entry` of the value `notifications` that cannot become an object. The API server checks its spec. */}}
 {{- define "signalman.checkEntry" -}}
-{{- $shape := "Write an entry as a manifest: { metadata: { name: NAME, namespace: NAMESPACE }, spec: { destinations: [...] } }" -}}
+{{- $shape := "Each entry must be a manifest: { metadata: { name: NAME, namespace: NAMESPACE }, spec: { destinations: [...] } }" -}}
 {{- $namespace := (.entry.metadata).namespace -}}
 {{- with omit .entry "apiVersion" "kind" "metadata" "spec" "status" -}}
-  {{- fail (printf "%s has %s, but its fields are apiVersion, kind, metadata and spec. %s" $.place (keys . | sortAlpha | include "signalman.words") $shape) -}}
+  {{- fail (printf "%s has %s, but the allowed fields are apiVersion, kind, metadata and spec. %s" $.place (keys . | sortAlpha | include "signalman.words") $shape) -}}
 {{- end -}}
 {{- if not (.entry.metadata).name -}}
   {{- fail (printf "%s has no metadata.name. %s" .place $shape) -}}
@@ -45,12 +45,12 @@ The Notifications and ClusterNotifications that the values ask for, by signalman
   {{- fail (printf "%s has no spec. %s" .place $shape) -}}
 {{- else if eq (toString .entry.kind) "ClusterNotification" -}}
   {{- if $namespace -}}
-    {{- fail (printf "%s has the namespace %s, but a ClusterNotification has none. Remove metadata.namespace, or write kind: Notification." .place $namespace) -}}
+    {{- fail (printf "%s has the namespace %s, but a ClusterNotification is cluster-scoped. Remove metadata.namespace, or set kind: Notification." .place $namespace) -}}
   {{- end -}}
 {{- else if not $namespace -}}
-  {{- fail (printf "%s has no metadata.namespace. Name that of its GitRepos, such as fleet-default, or write kind: ClusterNotification for all namespaces." .place) -}}
+  {{- fail (printf "%s has no metadata.namespace. Set it to the namespace of your GitRepos, such as fleet-default, or set kind: ClusterNotification to cover all namespaces." .place) -}}
 {{- else if include "signalman.lacksNamespace" (dict "root" .root "namespace" $namespace) -}}
-  {{- fail (printf "%s has the namespace %s, which this cluster lacks. Name that of its GitRepos, or run: %s" .place $namespace (include "signalman.command" (list "kubectl" "create" "namespace" $namespace))) -}}
+  {{- fail (printf "%s has the namespace %s, which does not exist in this cluster. Use the namespace of your GitRepos, or run: %s" .place $namespace (include "signalman.command" (list "kubectl" "create" "namespace" $namespace))) -}}
 {{- end -}}
 {{- end }}
 

@@ -8,11 +8,11 @@
     {{- $namespace := $object.metadata.namespace | default .namespace -}}
     {{- if not (include "signalman.isValidReference" .) -}}
       {{- $found := printf "name %s, namespace %s, key %s" (include "signalman.word" .name) (include "signalman.word" .namespace) (join "," .keys | include "signalman.word") -}}
-      {{- $lines = append $lines (printf "%s has a reference to a Secret that is not valid: %s. Names have lowercase letters, digits, dashes and dots; a key may also have capitals and underscores. Correct the reference." $object.place $found) -}}
+      {{- $lines = append $lines (printf "%s has an invalid Secret reference: %s. Names can contain lowercase letters, digits, dashes and dots. Keys can also contain uppercase letters and underscores. Correct the reference." $object.place $found) -}}
     {{- else if not $namespace -}}
-      {{- $lines = append $lines (printf "%s names the Secret %s without a namespace, which a ClusterNotification needs. Add `namespace` beside the Secret's name." $object.place .name) -}}
+      {{- $lines = append $lines (printf "%s references the Secret %s without a namespace, which is required in a ClusterNotification. Add `namespace` to the reference." $object.place .name) -}}
     {{- else if and .namespace (ne .namespace $namespace) -}}
-      {{- $lines = append $lines (printf "%s names the Secret %s/%s, but may use only those in %s. Create it there, and remove `namespace` beside its name." $object.place .namespace .name $namespace) -}}
+      {{- $lines = append $lines (printf "%s references the Secret %s/%s, but can use only Secrets in %s. Create the Secret in that namespace, and remove `namespace` from the reference." $object.place .namespace .name $namespace) -}}
     {{- else -}}
       {{- $id := print $namespace "/" .name -}}
       {{- $keys := concat (dig $id "keys" list $secrets) .keys | uniq -}}
@@ -32,7 +32,7 @@
 {{- $forbidden := list -}}
 {{- range $id, $secret := $secrets -}}
   {{- if not (or (has "*" $allowed) (has .namespace $allowed)) -}}
-    {{- $forbidden = append $forbidden (printf "the Secret %s of %s" $id .place) -}}
+    {{- $forbidden = append $forbidden (printf "the Secret %s (used by %s)" $id .place) -}}
     {{- $needed = append $needed .namespace | uniq -}}
   {{- end -}}
   {{- if include "signalman.seesCluster" $ -}}
@@ -43,7 +43,7 @@
 {{- /* One remedy has all namespaces, because each --set replaces the whole list. It comes last, because they must exist. */ -}}
 {{- if $forbidden -}}
   {{- $remedy := print "Upgrade with: " (include "signalman.upgradeFlags" (list . (printf "secrets.namespaces={%s}" (join "," $needed)))) -}}
-  {{- $lines = append $lines (printf "Signalman may not read %s, because secrets.namespaces is %s.\n    %s" (join " or " $forbidden) $listed $remedy) -}}
+  {{- $lines = append $lines (printf "Signalman is not allowed to read %s, because secrets.namespaces is %s.\n    %s" (join " or " $forbidden) $listed $remedy) -}}
 {{- end -}}
 {{- uniq $lines | toJson -}}
 {{- end }}
@@ -72,13 +72,13 @@
 {{/* Lines about what the cluster lacks of one `secret`, as a JSON list. Their commands work in this order. */}}
 {{- define "signalman.secretFaults" -}}
 {{- $secret := .secret -}}
-{{- $subject := printf "The Secret %s/%s of %s" $secret.namespace $secret.name $secret.place -}}
+{{- $subject := printf "The Secret %s/%s (used by %s)" $secret.namespace $secret.name $secret.place -}}
 {{- $arguments := list $secret.name (list "--namespace" $secret.namespace) -}}
 {{- $stored := lookup "v1" "Secret" $secret.namespace $secret.name -}}
 {{- $lines := list -}}
 {{- if include "signalman.lacksNamespace" (dict "root" .root "namespace" $secret.namespace) -}}
   {{- $command := list "kubectl" "create" "namespace" $secret.namespace -}}
-  {{- $lines = append $lines (print "A Secret's namespace does not exist: " (include "signalman.command" $command)) -}}
+  {{- $lines = append $lines (print "The namespace of a referenced Secret does not exist: " (include "signalman.command" $command)) -}}
 {{- end -}}
 {{- if $stored -}}
   {{- range $secret.keys -}}
@@ -98,7 +98,7 @@
   {{- $lines = append $lines (printf "%s needs a label: %s" $subject (include "signalman.command" $command)) -}}
 {{- end -}}
 {{- with and $lines (include "signalman.credentialsOwner" (dict "root" .root "namespace" $secret.namespace "name" $secret.name)) -}}
-  {{- $lines = list (printf "%s holds the credentials of %s. Do not label or change it: whoever edits a Notification could have them sent anywhere. Name a Secret that only Signalman uses." $subject .) -}}
+  {{- $lines = list (printf "%s contains the credentials of %s. Do not label or change it, because anyone who can edit a Notification could then send them to any URL. Reference a Secret that only Signalman uses." $subject .) -}}
 {{- end -}}
 {{- toJson $lines -}}
 {{- end }}
@@ -106,7 +106,7 @@
 {{/* What Fleet uses the Secret `name` in `namespace` for, such as "GitRepo shop", or else "". */}}
 {{- define "signalman.credentialsOwner" -}}
 {{- /* Fleet uses these two if a GitRepo names no Secret. */ -}}
-{{- $owner := ternary "GitRepos that name no Secret" "" (has .name (list "gitcredential" "ocistorage")) -}}
+{{- $owner := ternary "GitRepos that do not specify a Secret" "" (has .name (list "gitcredential" "ocistorage")) -}}
 {{- $fields := list "clientSecretName" "helmSecretName" "helmSecretNameForPaths" "ociRegistrySecret" "webhookSecret" "defaultClientSecretName" -}}
 {{- range $kind := list "GitRepoRestriction" "HelmOp" "GitRepo" -}}
   {{- if $.root.Capabilities.APIVersions.Has (print "fleet.cattle.io/v1alpha1/" $kind) -}}

@@ -15,12 +15,12 @@
 {{- $isAuto := eq (toString .root.Values.clusterNotification.enabled) "auto" -}}
 {{- $enable := include "signalman.upgradeFlags" (list .root "clusterNotification.enabled=true") -}}
 {{- if and $isAuto (not $install.enabled) (contains `"webhook":` (toJson $install.spec)) -}}
-  {{- $lines = append $lines (print "Nothing is reported to the webhook in clusterNotification.spec, because clusterNotification is off. Upgrade with: " $enable) -}}
+  {{- $lines = append $lines (print "Nothing is reported to the webhook in clusterNotification.spec, because clusterNotification is disabled. Upgrade with: " $enable) -}}
 {{- else if not .all -}}
-  {{- $remedy := "Add one to the value `notifications`: `signalman recipe` lists examples." -}}
+  {{- $remedy := "Add one to the `notifications` value. For examples, run `signalman recipe`." -}}
   {{- if include "signalman.hasGitHost" .root -}}
     {{- $flags := ternary (include "signalman.upgradeFlags" (list .root "recommended=byApp")) $enable $isAuto -}}
-    {{- $remedy = print "To get commit statuses and pull-request comments in fleet-default and fleet-local, upgrade with: " $flags -}}
+    {{- $remedy = print "To get commit statuses and pull request comments in fleet-default and fleet-local, upgrade with: " $flags -}}
   {{- end -}}
   {{- $lines = append $lines (print "There is no Notification yet, so nothing is reported. " $remedy) -}}
 {{- end -}}
@@ -34,7 +34,7 @@
 {{- $home := .root.Release.Namespace -}}
 {{- range .all -}}
   {{- if and .place (eq (toString .metadata.namespace) $home) (not (include "signalman.isWorkspace" $.root)) -}}
-    {{- $lines = append $lines (printf "%s reports only the GitRepos in Signalman's own namespace. Set its metadata.namespace to that of your GitRepos, such as fleet-default." .place) -}}
+    {{- $lines = append $lines (printf "%s covers only the GitRepos in Signalman's own namespace. Set its metadata.namespace to the namespace of your GitRepos, such as fleet-default." .place) -}}
   {{- end -}}
 {{- end -}}
 {{- compact $lines | toJson -}}
@@ -50,7 +50,7 @@
   {{- $isOverride := and (eq .kind "Notification") (or .spec.overrides (has .metadata.name $defaults)) -}}
   {{- range .spec.destinations -}}
     {{- if and $object.place (not $isOverride) (kindIs "map" .github) (not .github.auth) -}}
-      {{- $lines = append $lines (printf "%s has the destination %s on GitHub, where this install has no account. Give it github.auth, or write gitea or gitlab with apiUrl and auth." $object.place (include "signalman.word" .name)) -}}
+      {{- $lines = append $lines (printf "%s has the destination %s on GitHub, but this installation has no GitHub credentials. Set github.auth on the destination, or use gitea or gitlab with apiUrl and auth." $object.place (include "signalman.word" .name)) -}}
     {{- end -}}
   {{- end -}}
 {{- end -}}
@@ -100,7 +100,7 @@ The history is left out, because it tells nobody.
 {{- if and $suspended (not $maySend) -}}
 Nothing is reported, because every destination is suspended. Remove `suspend: true` from {{ uniq $suspended | join " or " }}.
 {{- else if and . (not $maySend) -}}
-Nothing is reported, because no Notification has a git host or a webhook as a destination. Add one to the value `notifications`: `signalman recipe` lists examples.
+Nothing is reported, because no Notification has a Git host or a webhook as a destination. Add one to the `notifications` value. For examples, run `signalman recipe`.
 {{- end -}}
 {{- end }}
 
@@ -120,11 +120,11 @@ Nothing is reported, because no Notification has a git host or a webhook as a de
   {{- $_ := set $lost "commit status" "{ name: status, github: { commitStatus: {} } }" -}}
 {{- end -}}
 {{- if not (has "pullRequestComment" $types) -}}
-  {{- $_ := set $lost "pull-request comment" "{ name: pr, github: { pullRequestComment: {} } }" -}}
+  {{- $_ := set $lost "pull request comment" "{ name: pr, github: { pullRequestComment: {} } }" -}}
 {{- end -}}
 {{- if $lost -}}
-The install writes no {{ keys $lost | sortAlpha | join " and no " }}, because your clusterNotification.spec.destinations replaces the chart's list.
-    Remove that value, and put your own destinations into the value `notifications` (`signalman recipe` lists examples). Or add to your list:
+Signalman will post no {{ keys $lost | sortAlpha | join " and no " }}, because your clusterNotification.spec.destinations replaces the default list.
+    Remove that value and move your destinations to the `notifications` value (for examples, run `signalman recipe`), or add to your list:
   {{- range $lost }}
       - {{ . }}
   {{- end -}}

@@ -5,7 +5,7 @@ ignores such objects without a word. Only `matchLabels` is compared, because kub
 {{- define "signalman.unselected" -}}
 {{- $lines := list -}}
 {{- $kinds := list
-  (dict "value" "alerts" "selector" "ruleSelector" "loss" "loads Signalman's rules, so no alert fires")
+  (dict "value" "alerts" "selector" "ruleSelector" "loss" "loads Signalman's rules, so its alerts cannot fire")
   (dict "value" "podMonitor" "selector" "podMonitorSelector" "loss" "scrapes Signalman") -}}
 {{- range $kind := $kinds -}}
   {{- $own := get $.Values $kind.value -}}
@@ -25,7 +25,7 @@ ignores such objects without a word. Only `matchLabels` is compared, because kub
       {{- end -}}
       {{- $id := include "signalman.word" (print $prometheus.metadata.namespace "/" $prometheus.metadata.name) -}}
       {{- if not $isValid -}}
-        {{- $remedies = append $remedies (printf "The %s of %s has a label that is not valid. Correct it there." $kind.selector $id) -}}
+        {{- $remedies = append $remedies (printf "The %s of %s contains an invalid label. Correct it in that Prometheus object." $kind.selector $id) -}}
       {{- else if $flags -}}
         {{- $command := include "signalman.command" (prepend $flags (list "--reset-then-reuse-values")) -}}
         {{- $remedies = append $remedies (printf "For %s, upgrade with: %s" $id $command) -}}

@@ -14,7 +14,7 @@
 {{- if (.Values.appAlerts.trial).enabled -}}
   {{- /* The trial asks for a series of Signalman, so it fires only if the scrape works too. */ -}}
   {{- $labels := dict "severity" "critical" "app" "trial" "stage" "prod" "production" "true" "harm" "down" -}}
-  {{- $annotations := dict "summary" "This is a trial. No app fails." "description" "To end it, set the chart's value appAlerts.trial.enabled to false." -}}
+  {{- $annotations := dict "summary" "This is a test alert. No app is failing." "description" "To resolve it, set the chart value appAlerts.trial.enabled to false." -}}
   {{- $trial := dict "alert" "FleetAppFailing" "expr" "max by (cluster, namespace) (signalman_apps_known)" "annotations" $annotations -}}
   {{- $_ := set $trial "labels" (merge (dict) (.Values.appAlerts.trial.labels | default dict) $labels) -}}
   {{- $_ := set $group "rules" (append $group.rules $trial) -}}

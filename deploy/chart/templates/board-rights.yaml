@@ -6,7 +6,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   {{- include "signalman.metadata" (dict "root" . "annotations" (.Values.serviceAccount).annotations) | nindent 2 }}
 ---
-# The board only reads, and it reads no Secret.
+# The board has read-only access and cannot read Secrets.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -16,7 +16,7 @@ rules:
   - apiGroups: [signalman.dev]
     resources: [rollouthistories]
     verbs: [get, list, watch]
-  # The rest is for the current rollout, which is shown cluster by cluster.
+  # The remaining rules let the board show the current rollout for each cluster.
   - apiGroups: [signalman.dev]
     resources: [notifications, clusternotifications, deliveries]
     verbs: [get, list]
@@ -41,7 +41,7 @@ subjects:
     name: signalman-board
     namespace: {{ .Release.Namespace }}
 ---
-# Bind this to those who may open the board through the API server's service proxy.
+# Bind this Role to users who are allowed to open the board through the API server proxy.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

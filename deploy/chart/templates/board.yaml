@@ -71,7 +71,7 @@ spec:
       port: 80
       targetPort: page
 ---
-# The board has no login and shows all namespaces, so only the sources in board.from may reach it.
+# The board has no authentication and shows all namespaces, so only the sources in board.from are allowed to connect.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -83,7 +83,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: signalman-board
   {{- if .Values.networkPolicy.enabled }}
-  # The board needs the API server, whose address differs from cluster to cluster.
+  # The board connects to the API server, whose address varies by cluster.
   policyTypes: [Ingress, Egress]
   egress:
     - {}
@@ -99,7 +99,7 @@ spec:
   {{- end }}
 {{- if .Capabilities.APIVersions.Has "ui.cattle.io/v1/NavLink" }}
 ---
-# An entry in Rancher's menu. Without board.url, Rancher opens it through the service proxy, with the user's own rights.
+# An entry in the Rancher menu. Without board.url, Rancher opens the board through the service proxy with the user's permissions.
 apiVersion: ui.cattle.io/v1
 kind: NavLink
 metadata:
@@ -107,7 +107,7 @@ metadata:
   {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 spec:
   label: Signalman
-  description: What runs where, and what happened before
+  description: Deployment status and rollout history
   target: _blank
   {{- if $board.url }}
   toURL: {{ $board.url | quote }}

@@ -3,9 +3,9 @@
   {{- range regexSplit `(?m)^---[ \t]*(#.*)?$` $text -1 }}
     {{- with $object := fromYaml . }}
       {{- if .Error }}
-        {{- fail (printf "extraObjects[%d] is not a YAML object (%s). Write it as a manifest." $index (include "signalman.word" .Error)) }}
+        {{- fail (printf "extraObjects[%d] is not a YAML object (%s). Specify a Kubernetes manifest." $index (include "signalman.word" .Error)) }}
       {{- else if not (and .apiVersion .kind (kindIs "map" .metadata) (or .metadata.name .metadata.generateName)) }}
-        {{- fail (printf "extraObjects[%d] needs apiVersion, kind and metadata.name. Write it as a whole manifest." $index) }}
+        {{- fail (printf "extraObjects[%d] needs apiVersion, kind and metadata.name. Specify a complete manifest." $index) }}
       {{- end }}
 ---
 {{ include "signalman.manifest" (dict "root" $ "object" $object) }}

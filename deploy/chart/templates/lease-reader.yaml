@@ -1,5 +1,5 @@
 {{- $values := include "signalman.values" . | fromJson -}}
-# `status`, `history` and the board read the Leases to see whether Signalman is running. A Lease shows a Pod's name and two times.
+# `status`, `history` and the board read the Leases to check whether Signalman is running. A Lease exposes a Pod name and two timestamps.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

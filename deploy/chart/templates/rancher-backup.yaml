@@ -27,7 +27,7 @@ resourceSelectors:
   - apiVersion: v1
     kinds: [namespaces]
     resourceNames: [{{ .Release.Namespace | quote }}]
-  # These are all that the Pods need, and that the chart does not make.
+  # Objects that the Pods require but the chart does not create.
   - apiVersion: v1
     kinds: [secrets]
     namespaces: [{{ .Release.Namespace | quote }}]
@@ -38,7 +38,7 @@ resourceSelectors:
     namespaces: [{{ $.Release.Namespace | quote }}]
     resourceNames: {{ toJson . }}
   {{- end }}
-  # Rancher's own label for Secrets is not used: its restore fails on a Secret in a namespace that its backup lacks.
+  # Rancher's backup label is not used, because a Rancher restore fails if the namespace of a Secret is not in the backup.
   - apiVersion: v1
     kinds: [secrets]
     labelSelectors:
@@ -46,7 +46,7 @@ resourceSelectors:
         signalman.dev/backup: "true"
   - apiVersion: signalman.dev/v1alpha1
     kinds: [notifications, clusternotifications, deliveries, rollouthistories]
-# A restore stops these Deployments while it runs, so that they start again from the restored state.
+# A restore stops these Deployments while it runs, so that they restart from the restored state.
 controllerReferences:
   {{- range prepend (.Values.shards | default list) "" }}
   - apiVersion: apps/v1

@@ -30,14 +30,14 @@ rules:
   - apiGroups: [signalman.dev]
     resources: [deliveries]
     verbs: [get, list, create, update, delete]
-  # The destination `history` writes these, and deletes those of GitRepos that are long gone.
+  # The `history` destination writes RolloutHistories and cleans them up some time after their GitRepo is deleted.
   - apiGroups: [signalman.dev]
     resources: [rollouthistories]
     verbs: [get, list, create, update, delete]
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create]
-  # The uid of kube-system identifies a new installation in the markers of pull-request comments.
+  # The UID of kube-system identifies a new installation in the hidden markers of pull request comments.
   - apiGroups: [""]
     resources: [namespaces]
     resourceNames: [kube-system]

@@ -1,5 +1,5 @@
 {{- if .Values.github.enabled }}
-# GitHub's webhooks: the path is /api/github/webhooks.
+# Receives GitHub webhooks at /api/github/webhooks.
 apiVersion: v1
 kind: Service
 metadata:

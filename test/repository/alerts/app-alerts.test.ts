@@ -63,9 +63,9 @@ test.each([
 });
 
 test.each([
-  ["down", "FleetAppFailing", "critical", "pay fails in prod."],
+  ["down", "FleetAppFailing", "critical", "pay is failing in prod."],
   ["blocked", "FleetAppFailing", "critical", "Fleet cannot apply commits for pay in prod."],
-  ["edited", "FleetAppEdited", "warning", "pay was changed outside git in prod."],
+  ["edited", "FleetAppEdited", "warning", "pay was modified outside Git in prod."],
 ])("the harm %s is the alert %s with the severity %s", async (harm, name, severity, summary) => {
   const labels = {
     namespace: "signalman",
@@ -77,7 +77,7 @@ test.each([
     harm,
     severity,
   };
-  const description = "`signalman status team/shop` and the board show the clusters and the cause.";
+  const description = "To see the affected clusters and the cause, run `signalman status team/shop` or open the board.";
   const fired = ["FleetAppFailing", "FleetAppEdited"].map((alertname) => ({
     eval_time: "1m",
     alertname,

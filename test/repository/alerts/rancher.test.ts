@@ -62,9 +62,9 @@ test.each([
   const labels = { ...own, app: "pay", gitrepo_namespace: "team" };
   const link = boardLink({ boardUrl }, { gitRepo: `team/${own.gitrepo}`, bundle: (own as { bundle?: string }).bundle });
   const [alertname, severity, summary] = {
-    down: ["FleetAppFailing", "critical", "pay fails."],
+    down: ["FleetAppFailing", "critical", "pay is failing."],
     blocked: ["FleetAppFailing", "critical", "Fleet cannot apply commits for pay."],
-    edited: ["FleetAppEdited", "warning", "pay was changed outside git."],
+    edited: ["FleetAppEdited", "warning", "pay was modified outside Git."],
   }[own.harm]!;
   const alert = {
     exp_labels: { ...labels, severity },

@@ -36,7 +36,7 @@ test.each([
 
 test.each([`image.tag=v1@sha256:${"cd".repeat(32)}`, `image.repository=app@sha256,image.tag=${"ab".repeat(32)}`])(
   "image.digest contradicts %s",
-  (own) => expect(refusal({ set: [`image.digest=${digest}`, own] })).toContain("Keep the digest only in image.digest."),
+  (own) => expect(refusal({ set: [`image.digest=${digest}`, own] })).toContain("Specify the digest only in image.digest."),
 );
 
 test("pull Secrets from several values add up", () => {

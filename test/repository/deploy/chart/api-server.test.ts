@@ -117,7 +117,7 @@ test("it does not switch an install that has the old defaults", async () => {
 
 test("the form's default does not take an install back to the old defaults", async () => {
   await deploy(chartFolder, { recommended: "byApp" });
-  await expect(deploy(chartFolder, untouchedFormValues())).rejects.toThrow("Set recommended to the value that it had");
+  await expect(deploy(chartFolder, untouchedFormValues())).rejects.toThrow("Set recommended to its previous value");
 });
 
 test.each(["--reuse-values", "--reset-then-reuse-values"])("with %s, the usual names replace the earlier ones", async (reuse) => {

@@ -120,7 +120,9 @@ describe("Fleet's credentials", () => {
     { kind: "GitRepoRestriction", metadata: metadata("shop"), defaultClientSecretName: "slack" },
   ])("get no command: %j", async (owner) => {
     const notes = await renderNotes(naming({ key: "password" }), [secret("slack"), owner]);
-    expect(notes).toContain(`fleet-default/slack of notifications[0] holds the credentials of ${owner.kind} shop. Do not label`);
+    expect(notes).toContain(
+      `fleet-default/slack (used by notifications[0]) contains the credentials of ${owner.kind} shop. Do not label`,
+    );
     expect(notes).not.toMatch(/kubectl \w+ secret/);
   });
 
@@ -131,7 +133,7 @@ describe("Fleet's credentials", () => {
   test("are not labelled as the git host's token", async () => {
     const objects = [secret("slack"), using("GitRepo", "clientSecretName")];
     const notes = await renderNotes({ gitea: { apiUrl, secretName: "slack" } }, objects, "fleet-default");
-    expect(notes).toContain("holds the credentials of GitRepo shop");
+    expect(notes).toContain("contains the credentials of GitRepo shop");
     expect(notes).not.toContain("kubectl label");
   });
 

@@ -12,8 +12,8 @@ test("each field of a spec under metadata gets a warning, and so does a misspelt
   const annotation = { "helm.sh/resource-policy": "keep" };
   const notes = await renderNotes(valuesWith({ ...Object.fromEntries(fields.map((it) => [it, "all"])), annotation }));
   for (const field of fields)
-    expect(notes).toContain(`notifications[0].metadata has the field ${field}, which is ignored. It belongs under spec.`);
-  expect(notes).toContain("has the field annotation, which is ignored. Write name, namespace, labels or annotations");
+    expect(notes).toContain(`notifications[0].metadata has the field ${field}, which is ignored. Move it to spec.`);
+  expect(notes).toContain("has the field annotation, which is ignored. Use name, namespace, labels or annotations");
 });
 
 test("the metadata that the API server adds gets no warning", async () => {

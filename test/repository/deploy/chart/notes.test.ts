@@ -26,7 +26,7 @@ function notesAfterRemedy(values: object): string {
   return notes(values, `--set=${remedy}`);
 }
 
-const promise = "The next commit that Fleet deploys is reported.";
+const promise = "The next commit that Fleet deploys will be reported.";
 const hook = { name: "hook", webhook: { url: "https://example.com" } };
 const status = { name: "status", github: { commitStatus: {} } };
 const install = (spec: object) => ({ clusterNotification: { spec } });
@@ -38,24 +38,30 @@ const onlyWebhooks = (...notifications: object[]) => ({ github: { enabled: false
 test("Slack in place of the install's destinations gets a note for both faults", () => {
   const values = parse(readFileSync(join(import.meta.dirname, "typed/slack.values.yaml"), "utf8")) as object;
   const text = notes(values);
-  expect(text).toContain("The install writes no commit status and no pull-request comment");
-  expect(text).toContain("Signalman may not read the Secret signalman/slack of clusterNotification");
-  expect(notesAfterRemedy(values)).not.toContain("may not read");
+  expect(text).toContain("Signalman will post no commit status and no pull request comment");
+  expect(text).toContain("Signalman is not allowed to read the Secret signalman/slack (used by clusterNotification)");
+  expect(notesAfterRemedy(values)).not.toContain("not allowed to read");
   const advised = parse(text.match(/- \{ name: .*/g)?.join("\n") ?? "") as object[];
-  expect(notes(install({ destinations: [hook, ...advised] }))).not.toContain("The install writes no");
+  expect(notes(install({ destinations: [hook, ...advised] }))).not.toContain("Signalman will post no");
 });
 
 test.each([
-  [install({ destinations: [status] }), "writes no pull-request comment, because"],
-  [{ ...install({ destinations: [hook] }), notifications: [everywhere({ destinations: [status] })] }, "writes no pull-request"],
-  [{ ...install({ destinations: [hook] }), gitea: { apiUrl: "https://git.example.com" } }, "writes no commit status and"],
-  [install({ destinations: [] }), "Nothing is reported, because no Notification has a git host or a webhook"],
-  [install({ destinations: null }), "Nothing is reported, because no Notification has a git host or a webhook"],
+  [install({ destinations: [status] }), "will post no pull request comment, because"],
+  [
+    { ...install({ destinations: [hook] }), notifications: [everywhere({ destinations: [status] })] },
+    "will post no pull request",
+  ],
+  [{ ...install({ destinations: [hook] }), gitea: { apiUrl: "https://git.example.com" } }, "will post no commit status and"],
+  [install({ destinations: [] }), "Nothing is reported, because no Notification has a Git host or a webhook"],
+  [install({ destinations: null }), "Nothing is reported, because no Notification has a Git host or a webhook"],
   [install({ suspend: true }), "every destination is suspended. Remove `suspend: true` from clusterNotification.spec."],
   [onlyWebhooks(everywhere({ destinations: [{ ...hook, suspend: true }] })), "`suspend: true` from notifications[0].spec."],
   [onlyWebhooks(inside("a", { targets: [{ suspend: true, destinations: [hook] }] })), "every destination is suspended"],
-  [onlyWebhooks(inside("signalman", { destinations: [hook] })), "reports only the GitRepos in Signalman's own namespace"],
-  [onlyWebhooks(everywhere({ destinations: [status] })), "the destination status on GitHub, where this install has no account"],
+  [onlyWebhooks(inside("signalman", { destinations: [hook] })), "covers only the GitRepos in Signalman's own namespace"],
+  [
+    onlyWebhooks(everywhere({ destinations: [status] })),
+    "the destination status on GitHub, but this installation has no GitHub credentials",
+  ],
   [onlyWebhooks(), "There is no Notification yet"],
 ])("%j: %s", (values, line) => {
   expect(notes(values)).toContain(line);
@@ -88,7 +94,7 @@ test.each([
   onlyWebhooks(everywhere({ suspend: true, destinations: [hook] }), inside("a", { suspend: false })),
   { ...onlyWebhooks(everywhere({ destinations: [hook] })), repositoryPolicy: ["fleet-default=acme/shop"] },
 ])("it is not promised for %j", (values) => {
-  expect(notes(values)).toContain("decide which commits are reported");
+  expect(notes(values)).toContain("determine which commits are reported");
 });
 
 const reference = { name: "key", key: "value" };
@@ -102,10 +108,10 @@ test.each([
   const spec = { targets: [{ destinations: [destination] }] };
   const values = { notifications: ["a", "b", "fleet-default"].map((it) => inside(it, spec)) };
   expect(notes(values)).toContain(
-    "may not read the Secret a/key of notifications[0] or the Secret b/key of notifications[1], because",
+    "not allowed to read the Secret a/key (used by notifications[0]) or the Secret b/key (used by notifications[1]), because",
   );
-  expect(notesAfterRemedy(values)).not.toContain("may not read");
-  expect(notes({ ...values, recommended: false })).not.toContain("may not read");
+  expect(notesAfterRemedy(values)).not.toContain("not allowed to read");
+  expect(notes({ ...values, recommended: false })).not.toContain("not allowed to read");
 });
 
 const naming = (urlSecretRef: object) => ({ destinations: [{ name: "hook", webhook: { urlSecretRef } }] });
@@ -113,12 +119,14 @@ const naming = (urlSecretRef: object) => ({ destinations: [{ name: "hook", webho
 test("the git host's token is readable without secrets.namespaces, but its neighbour is not", () => {
   const values = { gitea: { apiUrl: "https://git.example.com" }, secrets: { namespaces: null } };
   const notifications = [everywhere(naming({ ...reference, namespace: "signalman" }))];
-  expect(notes({ ...values, notifications })).toContain("may not read the Secret signalman/key of notifications[0], because");
+  expect(notes({ ...values, notifications })).toContain(
+    "not allowed to read the Secret signalman/key (used by notifications[0]), because",
+  );
 });
 
 test.each([
-  [everywhere(naming(reference)), "names the Secret key without a namespace"],
-  [inside("a", naming({ ...reference, namespace: "b" })), "names the Secret b/key, but may use only those in a"],
+  [everywhere(naming(reference)), "references the Secret key without a namespace"],
+  [inside("a", naming({ ...reference, namespace: "b" })), "references the Secret b/key, but can use only Secrets in a"],
 ])("%j: %s", (entry, line) => {
   expect(notes({ notifications: [entry] })).toContain(line);
 });

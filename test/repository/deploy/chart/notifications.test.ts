@@ -78,17 +78,17 @@ test("`helm template` prints no hook that would replace an entry", () => {
 });
 
 test.each([
-  [[entry, entry], "notifications[0] and notifications[1] are both the Notification team-a/hook"],
+  [[entry, entry], "notifications[0] and notifications[1] both define the Notification team-a/hook"],
   [
     [{ kind: "ClusterNotification", metadata: { name: "deployments" }, spec }],
-    "clusterNotification and notifications[0] are both",
+    "clusterNotification and notifications[0] both define",
   ],
-  [[{ ...metadata, spec }], "notifications[0] has name, namespace, but its fields are"],
-  [spec.destinations, "notifications[0] has name, webhook, but its fields are"],
+  [[{ ...metadata, spec }], "notifications[0] has name, namespace, but the allowed fields are"],
+  [spec.destinations, "notifications[0] has name, webhook, but the allowed fields are"],
   [[{ spec }], "notifications[0] has no metadata.name."],
   [[{ metadata }], "notifications[0] has no spec."],
   [[{ metadata: { name: "hook" }, spec }], "notifications[0] has no metadata.namespace."],
-  [[{ ...entry, kind: "ClusterNotification" }], "has the namespace team-a, but a ClusterNotification has none"],
+  [[{ ...entry, kind: "ClusterNotification" }], "has the namespace team-a, but a ClusterNotification is cluster-scoped"],
   [[{ ...entry, kind: "Secret" }], /notifications.0.kind.*ClusterNotification/],
   [[{ metadata, spec: { destinations: { name: "hook" } } }], /notifications.0.spec.destinations.*array/],
   [{ hook: entry }, /notifications.*array/],

@@ -140,11 +140,11 @@ test("values of other charts are accepted if they ask for what this chart does",
 });
 
 test.each([
-  ["fullnameOverride=notifier", /fullnameOverride is not supported. The names are fixed/],
-  ["nameOverride=notifier", /nameOverride is not supported. The names are fixed/],
+  ["fullnameOverride=notifier", /fullnameOverride is not supported. Resource names are fixed/],
+  ["nameOverride=notifier", /nameOverride is not supported. Resource names are fixed/],
   ["serviceMonitor.enabled=true", /Set podMonitor.enabled=true instead/],
   ["serviceMonitor.create=true", /Set podMonitor.enabled=true instead/],
-  ["board.ingress.enabled=true", /The board has no login.*board.from/],
+  ["board.ingress.enabled=true", /The board has no authentication.*board.from/],
   ["serviceAccount.create=false", /use serviceAccount.annotations/],
   ["crds.enabled=false", /Set crds.install instead/],
   ["extraEnvs[0].name=A", /Set extraEnv instead/],
@@ -159,7 +159,7 @@ test.each([
   ["extraObjects[0].kind=Secret", /extraObjects\[0\] needs apiVersion, kind and metadata.name/],
   ["extraObjects[0]=text", /extraObjects\[0\] is not a YAML object/],
   ["spreadOverNodes=DoNotSchedule,topologySpreadConstraints[0].maxSkew=1", /Remove spreadOverNodes/],
-  ["podDisruptionBudget.minAvailable=1,podDisruptionBudget.maxUnavailable=1", /both set. Keep one/],
+  ["podDisruptionBudget.minAvailable=1,podDisruptionBudget.maxUnavailable=1", /both set. Set only one/],
 ])("%s is rejected with a remedy", (value, remedy) => {
   expect(refusal({ set: [value] })).toMatch(remedy);
 });

@@ -243,14 +243,14 @@ describe("invalid values are refused with a remedy", () => {
     ["a wrong type", ["replicas=two"], /replicas.*integer/],
     ["a variable that the chart needs itself", ["env.PORT=1"], /env.PORT cannot be changed/],
     ["an invalid policy", ["repositoryPolicy={acme/shop}"], /repositoryPolicy.0.*does not match/i],
-    ["webhooks without an App", ["publicUrl=https://a.example.com", "github.enabled=false"], /Leave one of them out\./],
-    ["an Ingress without publicUrl", ["ingress.className=nginx"], /Set publicUrl to where GitHub reaches Signalman/],
+    ["webhooks without an App", ["publicUrl=https://a.example.com", "github.enabled=false"], /or set github.enabled=true\./],
+    ["an Ingress without publicUrl", ["ingress.className=nginx"], /Set publicUrl to the URL for GitHub webhooks/],
     ["a path that an Ingress keeps", ["publicUrl=https://a.example.com/hooks"], /or set ingress.enabled=false/],
-    ["all namespaces and some", ["secrets.namespaces={*,team-a}"], /Write "\*" alone/],
-    ["two other hosts", ["gitea.apiUrl=https://a.example.com", "gitlab.apiUrl=https://b.example.com"], /Keep one, and write/],
-    ["webhooks from Gitea", ["gitea.apiUrl=https://a.example.com", "publicUrl=https://b.example.com"], /Leave publicUrl out/],
+    ["all namespaces and some", ["secrets.namespaces={*,team-a}"], /Use only "\*"/],
+    ["two other hosts", ["gitea.apiUrl=https://a.example.com", "gitlab.apiUrl=https://b.example.com"], /only one, and create/],
+    ["webhooks from Gitea", ["gitea.apiUrl=https://a.example.com", "publicUrl=https://b.example.com"], /Remove publicUrl/],
     ["a server without a scheme", ["gitlab.apiUrl=gitlab.com"], /gitlab.apiUrl.*does not match/i],
-    ["a status with GitHub off", ["clusterNotification.enabled=true", "github.enabled=false"], /or give it github\.auth/],
+    ["a status with GitHub off", ["clusterNotification.enabled=true", "github.enabled=false"], /or set github\.auth/],
   ];
 
   test.each(refused)("%s", (_name, set, remedy) => {

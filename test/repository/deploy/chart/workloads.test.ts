@@ -30,7 +30,7 @@ test.each([
 test.each([
   [{ kubeconfigSecretName: "a" }, "no workspace"],
   [{ workspaces, rancherTokenSecretName: "a" }, "Set workloads.rancherUrl"],
-  [{ workspaces, rancherUrl, rancherTokenSecretName: "a", kubeconfigSecretName: "a" }, "Keep one"],
+  [{ workspaces, rancherUrl, rancherTokenSecretName: "a", kubeconfigSecretName: "a" }, "Set only one"],
 ])("%j is refused", (workloads, remedy) => {
   expect(refusal(withWorkloads(workloads))).toContain(remedy);
 });
