@@ -20,8 +20,8 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Defines which GitRepo events are sent to which destinations, for all namespaces. A Notification overrides it for the
-            GitRepos that it selects, if it has the same name or names it in spec.overrides.
+          description: Defines which GitRepo events in all namespaces are sent to which destinations. A Notification can override it for
+            selected GitRepos by using the same name or by referencing it in spec.overrides.
           required:
             - spec
           properties:
@@ -37,14 +37,14 @@ spec:
                 - destinations
               properties:
                 suspend:
-                  description: true mutes the whole Notification. Default false.
+                  description: "Mutes the entire Notification. Default: false."
                   type: boolean
                 timing:
-                  description: The durations that decide when a rollout counts as deployed or failed.
+                  description: Durations that determine when a rollout is considered deployed or failed.
                   type: object
                   properties:
                     settle:
-                      description: How long everything must stay ready before a success is reported. Default 15s.
+                      description: "How long all resources must stay ready before success is reported. Default: 15s."
                       type: string
                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                       minLength: 1
@@ -54,9 +54,8 @@ spec:
                             duration(self)].all(it, it >= duration('0s') && it <= duration('10m'))"
                           message: expected 0s to 10m
                     errorGrace:
-                      description: How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself.
-                        Values below 10s count as 10s. Default 3m, and 10s for errors that no retry fixes, such as an invalid
-                        manifest.
+                      description: "How long a cluster error can last before it is reported as a failure. Fleet often recovers automatically. Values
+                        below 10s are treated as 10s. Default: 3m, or 10s for permanent errors such as an invalid manifest."
                       type: string
                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                       minLength: 1
@@ -66,7 +65,7 @@ spec:
                             duration(self)].all(it, it >= duration('0s') && it <= duration('168h'))"
                           message: expected 0s to 168h
                     notReadyDeadline:
-                      description: How long a bundle may stay not ready, or a rollout make no progress, before it counts as a failure. Default 10m.
+                      description: "How long a bundle can remain not ready, or a rollout can stall, before it is reported as failed. Default: 10m."
                       type: string
                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                       minLength: 1
@@ -76,7 +75,7 @@ spec:
                             duration(self)].all(it, it >= duration('1s') && it <= duration('168h'))"
                           message: expected 1s to 168h
                     maxHold:
-                      description: How long a webhook message waits if the git host cannot be asked which commit is newer. Default 10m.
+                      description: "How long a webhook message is delayed if the git host cannot be queried for the commit order. Default: 10m."
                       type: string
                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                       minLength: 1
@@ -86,31 +85,31 @@ spec:
                             duration(self)].all(it, it >= duration('0s') && it <= duration('168h'))"
                           message: expected 0s to 168h
                 maxOffline:
-                  description: 'How many offline clusters an outcome may leave out: a number, or a percentage such as "10%" (rounded down). Never
-                    all, and never one that failed. Default 0.'
+                  description: 'Maximum number of offline clusters to exclude from an outcome, or a percentage such as "10%" (rounded down). Never
+                    excludes a failed cluster or all clusters. Default: 0.'
                   pattern: ^[0-9]{1,2}%$
                   minimum: 0
                   x-kubernetes-int-or-string: true
                 targetsFrom:
-                  description: The name of a Notification of this namespace, or of a ClusterNotification, whose targets this one has too, with their
-                    match, timing, maxOffline and modified. An entry of targets changes the one of the same name.
+                  description: Name of a Notification in this namespace, or of a ClusterNotification, to inherit targets from (match, timing,
+                    maxOffline and modified). Entries in targets override inherited targets with the same name.
                   type: string
                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                   minLength: 1
                   maxLength: 253
                 modified:
-                  description: "How to treat live resources that differ from the commit: report a failure after errorGrace, or ignore fields that
-                    differ. Default failure."
+                  description: "How to handle live resources that differ from the commit: report a failure after errorGrace, or ignore the modified
+                    fields. Default: failure."
                   type: string
                   enum:
                     - failure
                     - ignore
                 gitRepos:
-                  description: "The GitRepos to report. Default: all, in every namespace."
+                  description: "GitRepos to report on. Default: all, in every namespace."
                   type: object
                   properties:
                     names:
-                      description: Patterns; one of them must match the GitRepo's name.
+                      description: Glob patterns. At least one must match the GitRepo name.
                       type: array
                       minItems: 1
                       maxItems: 50
@@ -121,7 +120,7 @@ spec:
                         minLength: 1
                         maxLength: 253
                     selector:
-                      description: A standard Kubernetes label selector for the GitRepos. All its conditions must match.
+                      description: Kubernetes label selector for the GitRepos.
                       type: object
                       properties:
                         matchLabels:
@@ -136,7 +135,7 @@ spec:
                             pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                             maxLength: 63
                         matchExpressions:
-                          description: Conditions on labels; all must match.
+                          description: Label selector requirements. All must match.
                           type: array
                           maxItems: 20
                           items:
@@ -147,11 +146,11 @@ spec:
                             x-kubernetes-validations:
                               - rule: "self.operator in ['In', 'NotIn'] ? has(self.values) && self.values.size() > 0 : !has(self.values) || self.values.size() ==
                                   0"
-                                message: In and NotIn need at least one value; Exists and DoesNotExist take none
+                                message: In and NotIn require at least one value; Exists and DoesNotExist do not accept values
                                 fieldPath: .values
                             properties:
                               key:
-                                description: Key of the label.
+                                description: Label key.
                                 type: string
                                 pattern: ^([a-z0-9][-a-z0-9.]{0,252}/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                                 minLength: 1
@@ -166,7 +165,7 @@ spec:
                                   - Exists
                                   - DoesNotExist
                               values:
-                                description: The values for In and NotIn.
+                                description: Values for In and NotIn.
                                 type: array
                                 maxItems: 50
                                 items:
@@ -174,7 +173,7 @@ spec:
                                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                                   maxLength: 63
                     namespaces:
-                      description: Patterns; one of them must match the GitRepo's namespace.
+                      description: Glob patterns. At least one must match the GitRepo namespace.
                       type: array
                       minItems: 1
                       maxItems: 50
@@ -185,11 +184,11 @@ spec:
                         minLength: 1
                         maxLength: 253
                 helmOps:
-                  description: "The HelmOps to report, only to webhooks and the history. {} selects all, in every namespace. Default: none."
+                  description: "HelmOps to report on (webhook and history destinations only). {} selects all, in every namespace. Default: none."
                   type: object
                   properties:
                     names:
-                      description: Patterns; one of them must match the HelmOp's name.
+                      description: Glob patterns. At least one must match the HelmOp name.
                       type: array
                       minItems: 1
                       maxItems: 50
@@ -200,7 +199,7 @@ spec:
                         minLength: 1
                         maxLength: 253
                     selector:
-                      description: A standard Kubernetes label selector for the HelmOps. All its conditions must match.
+                      description: Kubernetes label selector for the HelmOps.
                       type: object
                       properties:
                         matchLabels:
@@ -215,7 +214,7 @@ spec:
                             pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                             maxLength: 63
                         matchExpressions:
-                          description: Conditions on labels; all must match.
+                          description: Label selector requirements. All must match.
                           type: array
                           maxItems: 20
                           items:
@@ -226,11 +225,11 @@ spec:
                             x-kubernetes-validations:
                               - rule: "self.operator in ['In', 'NotIn'] ? has(self.values) && self.values.size() > 0 : !has(self.values) || self.values.size() ==
                                   0"
-                                message: In and NotIn need at least one value; Exists and DoesNotExist take none
+                                message: In and NotIn require at least one value; Exists and DoesNotExist do not accept values
                                 fieldPath: .values
                             properties:
                               key:
-                                description: Key of the label.
+                                description: Label key.
                                 type: string
                                 pattern: ^([a-z0-9][-a-z0-9.]{0,252}/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                                 minLength: 1
@@ -245,7 +244,7 @@ spec:
                                   - Exists
                                   - DoesNotExist
                               values:
-                                description: The values for In and NotIn.
+                                description: Values for In and NotIn.
                                 type: array
                                 maxItems: 50
                                 items:
@@ -253,7 +252,7 @@ spec:
                                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                                   maxLength: 63
                     namespaces:
-                      description: Patterns; one of them must match the HelmOp's namespace.
+                      description: Glob patterns. At least one must match the HelmOp namespace.
                       type: array
                       minItems: 1
                       maxItems: 50
@@ -264,7 +263,7 @@ spec:
                         minLength: 1
                         maxLength: 253
                 destinations:
-                  description: "The destinations that receive messages: 1 to 20."
+                  description: Destinations that receive messages.
                   type: array
                   minItems: 1
                   maxItems: 20
@@ -277,45 +276,45 @@ spec:
                       - name
                     x-kubernetes-validations:
                       - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook), has(self.history)].filter(it, it).size() == 1"
-                        message: exactly one of github, gitea, gitlab, webhook, history is needed
+                        message: exactly one of github, gitea, gitlab, webhook, history is required
                       - rule: "!has(self.webhook) || has(self.webhook.url) || has(self.webhook.urlSecretRef) || has(self.webhook.preset) &&
                           self.webhook.preset in ['slack-api', 'slack-one-message', 'pagerduty']"
-                        message: a webhook needs a url or urlSecretRef
+                        message: a webhook requires a url or urlSecretRef
                         fieldPath: .webhook
                       - rule: "!has(self.webhook) || !has(self.webhook.format) || self.webhook.format != 'template' || has(self.webhook.body) ||
                           has(self.webhook.preset)"
-                        message: format template needs a body
+                        message: "format: template requires a body"
                         fieldPath: .webhook
                       - rule: "!has(self.webhook) || has(self.webhook.preset) || has(self.webhook.format) || !has(self.webhook.body) &&
                           !has(self.webhook.contentType)"
-                        message: body and contentType are used only with format template
+                        message: "body and contentType are used only with format: template"
                         fieldPath: .webhook
                       - rule: "!has(self.github) || !has(self.github.tls) || has(self.github.apiUrl) && self.github.apiUrl.startsWith('https://')"
-                        message: tls needs an apiUrl that begins with https://
+                        message: tls requires an apiUrl that starts with https://
                         fieldPath: .github
                       - rule: "!has(self.github) || !has(self.github.apiUrl) || has(self.github.auth)"
-                        message: apiUrl needs auth
+                        message: apiUrl requires auth
                         fieldPath: .github
                       - rule: "!has(self.github) || !has(self.github.sshHost) || has(self.github.apiUrl)"
-                        message: sshHost needs apiUrl
+                        message: sshHost requires apiUrl
                         fieldPath: .github
                       - rule: "!has(self.gitea) || !has(self.gitea.tls) || has(self.gitea.apiUrl) && self.gitea.apiUrl.startsWith('https://')"
-                        message: tls needs an apiUrl that begins with https://
+                        message: tls requires an apiUrl that starts with https://
                         fieldPath: .gitea
                       - rule: "!has(self.gitea) || !has(self.gitea.apiUrl) || has(self.gitea.auth)"
-                        message: apiUrl needs auth
+                        message: apiUrl requires auth
                         fieldPath: .gitea
                       - rule: "!has(self.gitea) || has(self.gitea.apiUrl)"
-                        message: apiUrl is needed
+                        message: apiUrl is required
                         fieldPath: .gitea
                       - rule: "!has(self.gitlab) || !has(self.gitlab.tls) || has(self.gitlab.apiUrl) && self.gitlab.apiUrl.startsWith('https://')"
-                        message: tls needs an apiUrl that begins with https://
+                        message: tls requires an apiUrl that starts with https://
                         fieldPath: .gitlab
                       - rule: "!has(self.gitlab) || !has(self.gitlab.apiUrl) || has(self.gitlab.auth)"
-                        message: apiUrl needs auth
+                        message: apiUrl requires auth
                         fieldPath: .gitlab
                       - rule: "!has(self.gitlab) || has(self.gitlab.apiUrl)"
-                        message: apiUrl is needed
+                        message: apiUrl is required
                         fieldPath: .gitlab
                       - rule: "!has(self.github) && !has(self.gitea) && !has(self.gitlab) || !has(self.events) || self.events.all(it, it in
                           ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
@@ -334,18 +333,18 @@ spec:
                       - rule: "[has(self.events), has(self.on), has(self.__true__)].filter(it, it).size() < 2"
                         message: events and its former name, on, are both set. Keep events
                       - rule: "!has(self.history) || !has(self.events) && !has(self.when) && !has(self.unchanged) && !has(self.order)"
-                        message: a history gets every event in order, so it takes none of events, when, unchanged, order
+                        message: a history destination receives every event in order, so it does not support events, when, unchanged, order
                     properties:
                       name:
-                        description: The destination's name, unique in the Notification. Its streams are stored under this name.
+                        description: Destination name, unique in the Notification. Streams are stored under this name.
                         type: string
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                         minLength: 1
                         maxLength: 63
                       events:
-                        description: "The events to send. Default for a git host: GitRepoDeploying (except for repositoryDispatch), GitRepoReady,
-                          GitRepoFailed, GitRepoRolledBack, and for a comment GitRepoWaiting. Default for a webhook: those of its
-                          preset, or else GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
+                        description: "Events to send. Default for git hosts: GitRepoDeploying (except for repositoryDispatch), GitRepoReady,
+                          GitRepoFailed, GitRepoRolledBack and, for comments, GitRepoWaiting. Default for webhooks: the preset's
+                          events or, without a preset, GitRepoReady, GitRepoFailed, GitRepoRolledBack and GitRepoDegraded."
                         type: array
                         minItems: 1
                         maxItems: 27
@@ -381,38 +380,39 @@ spec:
                             - AppRecovered
                             - AppRemoved
                       when:
-                        description: A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it
-                          were not in `events`.
+                        description: CEL expression evaluated against the event data. If it is false, the event is treated as if it were not in `events`.
                         type: string
                         minLength: 1
                         maxLength: 1024
                       unchanged:
-                        description: skip leaves out the GitRepos and stages that a commit does not change. A new failure, its end and a rollback are
-                          still sent. Default report; for a deployment, skip.
+                        description: "skip omits GitRepos and stages that a commit does not change. New failures, recoveries and rollbacks are still sent.
+                          Default: skip for deployments, otherwise report."
                         type: string
                         enum:
                           - report
                           - skip
                       untargeted:
-                        description: "The event for apps that Fleet uninstalls because a cluster's labels or groups changed: AppRemoved (removal), or
-                          AppFailed (failure), which pages. Default removal."
+                        description: "Event to send when Fleet uninstalls an app because a cluster's labels or groups changed: AppRemoved (removal) or
+                          AppFailed (failure), which triggers a page. Default: removal."
                         type: string
                         enum:
                           - removal
                           - failure
                       order:
-                        description: latest sends the newest state once the receiver is reachable; every sends each message, in order. Default latest.
+                        description: "latest sends only the newest state once the receiver is reachable. every sends all messages in order. Default:
+                          latest."
                         type: string
                         enum:
                           - latest
                           - every
                       suspend:
-                        description: true mutes this destination. Default false.
+                        description: "Mutes this destination. Default: false."
                         type: boolean
                       overridable:
-                        description: "Only in a ClusterNotification. The fields that a tenant's Notification may change and still inherit this
-                          destination's secrets, beside those that say when it is sent. One list limits a grant in every target.
-                          Default: none without a grant, all with one."
+                        description: "ClusterNotification only. Fields that a tenant's Notification can change while still inheriting this destination's
+                          secrets, in addition to those that control when messages are sent. If the list is set in any target,
+                          namespaces with a grant are restricted in every target. Default: all fields if the namespace has a
+                          grant, otherwise none."
                         type: array
                         maxItems: 67
                         items:
@@ -486,55 +486,55 @@ spec:
                             - gitlab.pullRequestComment.sources
                             - gitlab.deployment.environment
                       final:
-                        description: Only in a ClusterNotification. true lets no Notification change this destination in any target, and no GitRepo's
-                          annotation mute it. Default false.
+                        description: "ClusterNotification only. Prevents Notifications from changing this destination in any target, and GitRepo
+                          annotations from muting it. Default: false."
                         type: boolean
                       github:
-                        description: Reports to the GitRepo's own repository on GitHub. Exactly one of commitStatus, checkRun, pullRequestComment,
+                        description: Reports to the GitRepo's repository on GitHub. Set exactly one of commitStatus, checkRun, pullRequestComment,
                           deployment, repositoryDispatch.
                         type: object
                         x-kubernetes-validations:
                           - rule: "[has(self.commitStatus), has(self.checkRun), has(self.pullRequestComment), has(self.deployment),
                               has(self.repositoryDispatch)].filter(it, it).size() == 1"
-                            message: exactly one of commitStatus, checkRun, pullRequestComment, deployment, repositoryDispatch is needed
+                            message: exactly one of commitStatus, checkRun, pullRequestComment, deployment, repositoryDispatch is required
                         properties:
                           commitStatus:
-                            description: A commit status on the commit that is deployed.
+                            description: Sets a commit status on the deployed commit.
                             type: object
                             properties:
                               context:
-                                description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by target.name
-                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                description: "Name of the status. Can be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                  `fleet/<namespace>/<gitrepo>`, or `fleet/<namespace>@<branch>` for a group, followed by
+                                  target.name in parentheses. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
                                 maxLength: 255
                               description:
-                                description: "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the
-                                  default text). Commits that a later commit replaced keep the default text."
+                                description: Template for the status text, truncated to 140 characters. Can also use status.state and status.description (the
+                                  default text). Replaced commits keep the default text.
                                 type: string
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 1024
                               group:
-                                description: repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It
-                                  succeeds when all of them are deployed. Default gitRepo.
+                                description: "repository combines the namespace's GitRepos that track the same repository and branch into one status, which
+                                  succeeds when all are deployed. Default: gitRepo."
                                 type: string
                                 enum:
                                   - gitRepo
                                   - repository
                               scope:
-                                description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
-                                  it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves out
-                                  GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default gitRepo.
+                                description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
+                                  destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps.
+                                  Default: gitRepo."
                                 type: string
                                 enum:
                                   - gitRepo
                                   - apps
                               healthyFor:
-                                description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
-                                  long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
+                                description: Soak time, such as 30m or 3d. Makes the status a gate, which succeeds once the commit has been healthy on every
+                                  cluster for this long. A gate's default name is `gate/<namespace>/<gitrepo>`.
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -544,8 +544,8 @@ spec:
                                       duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                     message: expected 1s to 720h
                               unreadyGrace:
-                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
-                                  time. Errors and crash loops get no grace. Default 0s: they restart it at once."
+                                description: "Grace period for a gate. Resources that are not ready for less than this (for example, during autoscaling) pause the
+                                  soak time instead of restarting it. Does not apply to errors or crash loops. Default: 0s."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -555,70 +555,68 @@ spec:
                                       duration(self)].all(it, it >= duration('0s') && it <= duration('1h'))"
                                     message: expected 0s to 1h
                               pullRequestHeads:
-                                description: Also put the final status on the head commits of the pull requests that came in with the commit. Default true.
+                                description: "Also sets the final status on the head commits of the pull requests included in the rollout. Default: true."
                                 type: boolean
                               targetUrl:
-                                description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                  percent-encoded. Default: the board, or else the pull request or the commit."
+                                description: "HTTP(S) URL that the status links to. The part after the host can be a template; inserted values are
+                                  percent-encoded. Default: the board if available, otherwise the pull request or commit."
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                 minLength: 1
                                 maxLength: 2048
                                 x-kubernetes-validations:
                                   - rule: isURL(self) && url(self).getHostname() != ''
-                                    message: not a URL with a host
+                                    message: must be a URL with a host
                                   - rule: "!self.matches('^https?://[^/?#]*@')"
-                                    message: a URL may not have a user name or password in it
+                                    message: a URL must not contain a username or password
                           checkRun:
-                            description: A check run on the commit that is deployed, with a page about its clusters and errors. Needs a GitHub App.
+                            description: Creates a check run on the deployed commit, listing clusters and errors. Requires a GitHub App.
                             type: object
                             properties:
                               scope:
-                                description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
-                                  it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves out
-                                  GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default gitRepo.
+                                description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
+                                  destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps.
+                                  Default: gitRepo."
                                 type: string
                                 enum:
                                   - gitRepo
                                   - apps
                               detailsUrl:
-                                description: "The URL of the check's Details link: http or https. The part after the host may be a template. Default: the check's
-                                  own page on GitHub."
+                                description: "HTTP(S) URL of the Details link. The part after the host can be a template. Default: the check's page on GitHub."
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                 minLength: 1
                                 maxLength: 2048
                                 x-kubernetes-validations:
                                   - rule: isURL(self) && url(self).getHostname() != ''
-                                    message: not a URL with a host
+                                    message: must be a URL with a host
                                   - rule: "!self.matches('^https?://[^/?#]*@')"
-                                    message: a URL may not have a user name or password in it
+                                    message: a URL must not contain a username or password
                           pullRequestComment:
-                            description: One comment on each pull request that a rollout brings in. The comment is edited as the state changes.
+                            description: Posts one comment on each pull request in a rollout, and updates it as the state changes.
                             type: object
                             properties:
                               body:
-                                description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                  are escaped. Default: the verdict, the errors and a table of the rows."
+                                description: "Markdown template for the comment, shared by all targets. Can use pullRequest and rows; inserted values are escaped.
+                                  Default: the outcome, the errors and a status table."
                                 type: string
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 32768
                               announceFailures:
-                                description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                  mentions its author. An edit notifies nobody. That comment is edited when the failure ends.
-                                  Default: false."
+                                description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
+                                  first comment was posted. (Editing a comment does not notify anyone.) The additional comment is
+                                  updated on recovery. Default: false."
                                 type: boolean
                               cherryPicks:
-                                description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
+                                description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
                                 type: boolean
                               previews:
-                                description: "Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."
+                                description: "Also comments on open pull requests from the branch that a GitRepo tracks. Default: false."
                                 type: boolean
                               sources:
-                                description: "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart:
-                                  acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that a
-                                  bundle deploys. Default: none."
+                                description: "Application repositories on the same host whose pull requests also receive comments, such as cart: acme/cart. Set
+                                  the label source.signalman.dev/cart in fleet.yaml to the full SHA that the bundle deploys."
                                 type: object
                                 maxProperties: 100
                                 additionalProperties:
@@ -627,19 +625,17 @@ spec:
                                   minLength: 1
                                   maxLength: 255
                           deployment:
-                            description: A GitHub deployment for each rollout, with statuses that follow its progress. It merges nothing and waits for no
-                              checks.
+                            description: Creates a GitHub deployment for each rollout and updates its status. Does not auto-merge or wait for checks.
                             type: object
                             properties:
                               environment:
-                                description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by target.name in
-                                  brackets. Deployments with the same name share one environment on GitHub."
+                                description: "Environment name. Can be a template. Default: `fleet/<namespace>/<gitrepo>`, followed by target.name in parentheses.
+                                  Deployments with the same name share one GitHub environment."
                                 type: string
                                 minLength: 1
                                 maxLength: 255
                               environmentUrl:
-                                description: "The URL of the View deployment link: http or https. May be a template; inserted values are percent-encoded. Default:
-                                  no link."
+                                description: HTTP(S) URL of the View deployment link. Can be a template; inserted values are percent-encoded.
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*|([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]|\{\{[-A-Za-z0-9._
                                   ]+\}\})*\{\{[-A-Za-z0-9._
@@ -648,42 +644,42 @@ spec:
                                 maxLength: 2048
                                 x-kubernetes-validations:
                                   - rule: self.matches('^https?://[^/?#]*\\{\\{') || (isURL(self) && url(self).getHostname() != '')
-                                    message: not a URL with a host
+                                    message: must be a URL with a host
                                   - rule: "!self.matches('^https?://[^/?#]*@')"
-                                    message: a URL may not have a user name or password in it
+                                    message: a URL must not contain a username or password
                               logUrl:
-                                description: "The URL of the deployment's log: http or https. The part after the host may be a template. Default: no link."
+                                description: HTTP(S) URL of the deployment log. The part after the host can be a template.
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                 minLength: 1
                                 maxLength: 2048
                                 x-kubernetes-validations:
                                   - rule: isURL(self) && url(self).getHostname() != ''
-                                    message: not a URL with a host
+                                    message: must be a URL with a host
                                   - rule: "!self.matches('^https?://[^/?#]*@')"
-                                    message: a URL may not have a user name or password in it
+                                    message: a URL must not contain a username or password
                               production:
-                                description: "Whether this is a production environment. Default: GitHub assumes true only for the environment named production."
+                                description: "Whether this is a production environment. Default: true only for the environment named production."
                                 type: boolean
                               transient:
-                                description: Whether the environment is temporary, like a preview. Default false.
+                                description: "Whether the environment is temporary, such as a preview. Default: false."
                                 type: boolean
                           repositoryDispatch:
-                            description: Starts GitHub Actions workflows of the repository; `github.event.client_payload` is the event.
+                            description: Triggers GitHub Actions workflows in the repository. `github.event.client_payload` contains the event.
                             type: object
                             properties:
                               eventType:
-                                description: The event type that a workflow lists in `on.repository_dispatch.types`. Default fleet.
+                                description: "Event type to list in the workflow's `on.repository_dispatch.types`. Default: fleet."
                                 type: string
                                 pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                                 minLength: 1
                                 maxLength: 100
                           auth:
-                            description: Credentials to use instead of Signalman's own GitHub App or token. Exactly one of tokenSecretRef and appSecretRef.
+                            description: Credentials to use instead of Signalman's GitHub App or token. Set either tokenSecretRef or appSecretRef.
                             type: object
                             x-kubernetes-validations:
                               - rule: has(self.tokenSecretRef) != has(self.appSecretRef)
-                                message: exactly one of tokenSecretRef and appSecretRef is needed
+                                message: exactly one of tokenSecretRef and appSecretRef is required
                             properties:
                               tokenSecretRef:
                                 description: A GitHub token.
@@ -712,7 +708,7 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                               appSecretRef:
-                                description: "Another GitHub App: a Secret with the keys appId and privateKey (PEM)."
+                                description: Secret with the appId and privateKey (PEM) of a GitHub App.
                                 type: object
                                 required:
                                   - namespace
@@ -731,31 +727,31 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                           apiUrl:
-                            description: The API URL of a GitHub other than Signalman's own, like https://github.example.com/api/v3 for a GHES. Needs auth.
-                              Only GitRepos with a repository on that GitHub are reported to it.
+                            description: API URL of another GitHub instance, such as https://github.example.com/api/v3 for GitHub Enterprise Server. Requires
+                              auth. Only repositories on that instance receive reports.
                             type: string
                             pattern: ^https?://[-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]+(/[-A-Za-z0-9._~/]*)?$
                             minLength: 1
                             maxLength: 2048
                             x-kubernetes-validations:
                               - rule: isURL(self) && url(self).getHostname() != ''
-                                message: not a URL with a host
+                                message: must be a URL with a host
                               - rule: "!self.matches('^https?://[^/?#]*@')"
-                                message: a URL may not have a user name or password in it; use auth
+                                message: a URL must not contain a username or password; use auth
                           sshHost:
-                            description: The host in the GitRepos' SSH addresses, if it is not the host of apiUrl.
+                            description: Host in the GitRepos' SSH URLs, if it differs from the apiUrl host.
                             type: string
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             minLength: 1
                             maxLength: 253
                           tls:
-                            description: The private CA to trust for apiUrl.
+                            description: TLS settings for apiUrl.
                             type: object
                             required:
                               - caSecretRef
                             properties:
                               caSecretRef:
-                                description: The CA certificates (PEM) to trust, in place of the system's.
+                                description: CA certificates (PEM) to trust instead of the system certificates.
                                 type: object
                                 required:
                                   - namespace
@@ -781,49 +777,49 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                       gitea:
-                        description: Reports to the GitRepo's own repository on Gitea. Exactly one of commitStatus, pullRequestComment.
+                        description: Reports to the GitRepo's repository on Gitea. Set exactly one of commitStatus, pullRequestComment.
                         type: object
                         x-kubernetes-validations:
                           - rule: "[has(self.commitStatus), has(self.pullRequestComment)].filter(it, it).size() == 1"
-                            message: exactly one of commitStatus, pullRequestComment is needed
+                            message: exactly one of commitStatus, pullRequestComment is required
                         properties:
                           commitStatus:
-                            description: A commit status on the commit that is deployed.
+                            description: Sets a commit status on the deployed commit.
                             type: object
                             properties:
                               context:
-                                description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by target.name
-                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                description: "Name of the status. Can be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                  `fleet/<namespace>/<gitrepo>`, or `fleet/<namespace>@<branch>` for a group, followed by
+                                  target.name in parentheses. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
                                 maxLength: 255
                               description:
-                                description: "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the
-                                  default text). Commits that a later commit replaced keep the default text."
+                                description: Template for the status text, truncated to 140 characters. Can also use status.state and status.description (the
+                                  default text). Replaced commits keep the default text.
                                 type: string
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 1024
                               group:
-                                description: repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It
-                                  succeeds when all of them are deployed. Default gitRepo.
+                                description: "repository combines the namespace's GitRepos that track the same repository and branch into one status, which
+                                  succeeds when all are deployed. Default: gitRepo."
                                 type: string
                                 enum:
                                   - gitRepo
                                   - repository
                               scope:
-                                description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
-                                  it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves out
-                                  GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default gitRepo.
+                                description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
+                                  destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps.
+                                  Default: gitRepo."
                                 type: string
                                 enum:
                                   - gitRepo
                                   - apps
                               healthyFor:
-                                description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
-                                  long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
+                                description: Soak time, such as 30m or 3d. Makes the status a gate, which succeeds once the commit has been healthy on every
+                                  cluster for this long. A gate's default name is `gate/<namespace>/<gitrepo>`.
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -833,8 +829,8 @@ spec:
                                       duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                     message: expected 1s to 720h
                               unreadyGrace:
-                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
-                                  time. Errors and crash loops get no grace. Default 0s: they restart it at once."
+                                description: "Grace period for a gate. Resources that are not ready for less than this (for example, during autoscaling) pause the
+                                  soak time instead of restarting it. Does not apply to errors or crash loops. Default: 0s."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -844,46 +840,45 @@ spec:
                                       duration(self)].all(it, it >= duration('0s') && it <= duration('1h'))"
                                     message: expected 0s to 1h
                               pullRequestHeads:
-                                description: Also put the final status on the head commits of the pull requests that came in with the commit. Default true.
+                                description: "Also sets the final status on the head commits of the pull requests included in the rollout. Default: true."
                                 type: boolean
                               targetUrl:
-                                description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                  percent-encoded. Default: the board, or else the pull request or the commit."
+                                description: "HTTP(S) URL that the status links to. The part after the host can be a template; inserted values are
+                                  percent-encoded. Default: the board if available, otherwise the pull request or commit."
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                 minLength: 1
                                 maxLength: 2048
                                 x-kubernetes-validations:
                                   - rule: isURL(self) && url(self).getHostname() != ''
-                                    message: not a URL with a host
+                                    message: must be a URL with a host
                                   - rule: "!self.matches('^https?://[^/?#]*@')"
-                                    message: a URL may not have a user name or password in it
+                                    message: a URL must not contain a username or password
                           pullRequestComment:
-                            description: One comment on each pull request that a rollout brings in. The comment is edited as the state changes.
+                            description: Posts one comment on each pull request in a rollout, and updates it as the state changes.
                             type: object
                             properties:
                               body:
-                                description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                  are escaped. Default: the verdict, the errors and a table of the rows."
+                                description: "Markdown template for the comment, shared by all targets. Can use pullRequest and rows; inserted values are escaped.
+                                  Default: the outcome, the errors and a status table."
                                 type: string
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 32768
                               announceFailures:
-                                description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                  mentions its author. An edit notifies nobody. That comment is edited when the failure ends.
-                                  Default: false."
+                                description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
+                                  first comment was posted. (Editing a comment does not notify anyone.) The additional comment is
+                                  updated on recovery. Default: false."
                                 type: boolean
                               cherryPicks:
-                                description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
+                                description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
                                 type: boolean
                               previews:
-                                description: "Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."
+                                description: "Also comments on open pull requests from the branch that a GitRepo tracks. Default: false."
                                 type: boolean
                               sources:
-                                description: "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart:
-                                  acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that a
-                                  bundle deploys. Default: none."
+                                description: "Application repositories on the same host whose pull requests also receive comments, such as cart: acme/cart. Set
+                                  the label source.signalman.dev/cart in fleet.yaml to the full SHA that the bundle deploys."
                                 type: object
                                 maxProperties: 100
                                 additionalProperties:
@@ -892,13 +887,13 @@ spec:
                                   minLength: 1
                                   maxLength: 255
                           auth:
-                            description: The credentials. Required.
+                            description: Credentials. Required.
                             type: object
                             required:
                               - tokenSecretRef
                             properties:
                               tokenSecretRef:
-                                description: A token with the scopes write:repository, write:issue and read:user. Its user needs write access to the repository.
+                                description: Token with the write:repository, write:issue and read:user scopes. Its user needs write access to the repository.
                                 type: object
                                 required:
                                   - namespace
@@ -924,31 +919,31 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                           apiUrl:
-                            description: The address of the Gitea, like https://gitea.example.com, with or without /api/v1. Required. Only repositories on
-                              that host are reported to it.
+                            description: URL of the Gitea instance, such as https://gitea.example.com, with or without /api/v1. Required. Only repositories on
+                              that host receive reports.
                             type: string
                             pattern: ^https?://[-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]+(/[-A-Za-z0-9._~/]*)?$
                             minLength: 1
                             maxLength: 2048
                             x-kubernetes-validations:
                               - rule: isURL(self) && url(self).getHostname() != ''
-                                message: not a URL with a host
+                                message: must be a URL with a host
                               - rule: "!self.matches('^https?://[^/?#]*@')"
-                                message: a URL may not have a user name or password in it; use auth
+                                message: a URL must not contain a username or password; use auth
                           sshHost:
-                            description: The host in the GitRepos' SSH addresses, if it is not the host of apiUrl.
+                            description: Host in the GitRepos' SSH URLs, if it differs from the apiUrl host.
                             type: string
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             minLength: 1
                             maxLength: 253
                           tls:
-                            description: The private CA to trust for apiUrl.
+                            description: TLS settings for apiUrl.
                             type: object
                             required:
                               - caSecretRef
                             properties:
                               caSecretRef:
-                                description: The CA certificates (PEM) to trust, in place of the system's.
+                                description: CA certificates (PEM) to trust instead of the system certificates.
                                 type: object
                                 required:
                                   - namespace
@@ -974,49 +969,49 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                       gitlab:
-                        description: Reports to the GitRepo's own repository on GitLab. Exactly one of commitStatus, pullRequestComment, deployment.
+                        description: Reports to the GitRepo's repository on GitLab. Set exactly one of commitStatus, pullRequestComment, deployment.
                         type: object
                         x-kubernetes-validations:
                           - rule: "[has(self.commitStatus), has(self.pullRequestComment), has(self.deployment)].filter(it, it).size() == 1"
-                            message: exactly one of commitStatus, pullRequestComment, deployment is needed
+                            message: exactly one of commitStatus, pullRequestComment, deployment is required
                         properties:
                           commitStatus:
-                            description: A commit status. It is a job in the commit's pipeline, so a failed rollout fails that pipeline.
+                            description: Sets a commit status. It appears as a job in the commit's pipeline, so a failed rollout fails that pipeline.
                             type: object
                             properties:
                               context:
-                                description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by target.name
-                                  in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                description: "Name of the status. Can be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                  `fleet/<namespace>/<gitrepo>`, or `fleet/<namespace>@<branch>` for a group, followed by
+                                  target.name in parentheses. SIGNALMAN_NAME, if set, is added as a prefix."
                                 type: string
                                 pattern: ^[^\\]*[^\\\s][^\\]*$
                                 minLength: 1
                                 maxLength: 255
                               description:
-                                description: "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the
-                                  default text). Commits that a later commit replaced keep the default text."
+                                description: Template for the status text, truncated to 140 characters. Can also use status.state and status.description (the
+                                  default text). Replaced commits keep the default text.
                                 type: string
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 1024
                               group:
-                                description: repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It
-                                  succeeds when all of them are deployed. Default gitRepo.
+                                description: "repository combines the namespace's GitRepos that track the same repository and branch into one status, which
+                                  succeeds when all are deployed. Default: gitRepo."
                                 type: string
                                 enum:
                                   - gitRepo
                                   - repository
                               scope:
-                                description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
-                                  it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves out
-                                  GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default gitRepo.
+                                description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
+                                  destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps.
+                                  Default: gitRepo."
                                 type: string
                                 enum:
                                   - gitRepo
                                   - apps
                               healthyFor:
-                                description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
-                                  long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
+                                description: Soak time, such as 30m or 3d. Makes the status a gate, which succeeds once the commit has been healthy on every
+                                  cluster for this long. A gate's default name is `gate/<namespace>/<gitrepo>`.
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -1026,8 +1021,8 @@ spec:
                                       duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                     message: expected 1s to 720h
                               unreadyGrace:
-                                description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
-                                  time. Errors and crash loops get no grace. Default 0s: they restart it at once."
+                                description: "Grace period for a gate. Resources that are not ready for less than this (for example, during autoscaling) pause the
+                                  soak time instead of restarting it. Does not apply to errors or crash loops. Default: 0s."
                                 type: string
                                 pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                 minLength: 1
@@ -1037,43 +1032,42 @@ spec:
                                       duration(self)].all(it, it >= duration('0s') && it <= duration('1h'))"
                                     message: expected 0s to 1h
                               targetUrl:
-                                description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                  percent-encoded. Default: the board, or else the pull request or the commit."
+                                description: "HTTP(S) URL that the status links to. The part after the host can be a template; inserted values are
+                                  percent-encoded. Default: the board if available, otherwise the pull request or commit."
                                 type: string
                                 pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                 minLength: 1
                                 maxLength: 2048
                                 x-kubernetes-validations:
                                   - rule: isURL(self) && url(self).getHostname() != ''
-                                    message: not a URL with a host
+                                    message: must be a URL with a host
                                   - rule: "!self.matches('^https?://[^/?#]*@')"
-                                    message: a URL may not have a user name or password in it
+                                    message: a URL must not contain a username or password
                           pullRequestComment:
-                            description: One comment on each pull request that a rollout brings in. The comment is edited as the state changes.
+                            description: Posts one comment on each pull request in a rollout, and updates it as the state changes.
                             type: object
                             properties:
                               body:
-                                description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                  are escaped. Default: the verdict, the errors and a table of the rows."
+                                description: "Markdown template for the comment, shared by all targets. Can use pullRequest and rows; inserted values are escaped.
+                                  Default: the outcome, the errors and a status table."
                                 type: string
                                 pattern: \S
                                 minLength: 1
                                 maxLength: 32768
                               announceFailures:
-                                description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                  mentions its author. An edit notifies nobody. That comment is edited when the failure ends.
-                                  Default: false."
+                                description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
+                                  first comment was posted. (Editing a comment does not notify anyone.) The additional comment is
+                                  updated on recovery. Default: false."
                                 type: boolean
                               cherryPicks:
-                                description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
+                                description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
                                 type: boolean
                               previews:
-                                description: "Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."
+                                description: "Also comments on open pull requests from the branch that a GitRepo tracks. Default: false."
                                 type: boolean
                               sources:
-                                description: "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart:
-                                  acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that a
-                                  bundle deploys. Default: none."
+                                description: "Application repositories on the same host whose pull requests also receive comments, such as cart: acme/cart. Set
+                                  the label source.signalman.dev/cart in fleet.yaml to the full SHA that the bundle deploys."
                                 type: object
                                 maxProperties: 100
                                 additionalProperties:
@@ -1082,25 +1076,25 @@ spec:
                                   minLength: 1
                                   maxLength: 255
                           deployment:
-                            description: A deployment for each rollout, in an environment for each GitRepo and stage. It touches no pipeline.
+                            description: Creates a deployment for each rollout, with one environment per GitRepo and stage. Does not affect pipelines.
                             type: object
                             properties:
                               environment:
-                                description: "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                  <namespace>.<gitrepo>, followed by a dot and target.name. SIGNALMAN_NAME, if set, is added as a
-                                  prefix."
+                                description: "Environment name. Can be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                  `<namespace>.<gitrepo>`, followed by a dot and target.name. SIGNALMAN_NAME, if set, is added as
+                                  a prefix."
                                 type: string
                                 pattern: ^([-A-Za-z0-9_./ ]|\{\{[^{}]*\}\})+$
                                 minLength: 1
                                 maxLength: 255
                           auth:
-                            description: The credentials. Required.
+                            description: Credentials. Required.
                             type: object
                             required:
                               - tokenSecretRef
                             properties:
                               tokenSecretRef:
-                                description: A token with the scope api. On a protected branch its role must be allowed to merge or push, usually Maintainer.
+                                description: Token with the api scope. On a protected branch, its role must be allowed to merge or push (usually Maintainer).
                                 type: object
                                 required:
                                   - namespace
@@ -1126,31 +1120,31 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                           apiUrl:
-                            description: The address of the GitLab, like https://gitlab.com, with or without /api/v4. Required. Only repositories on that host
-                              are reported to it.
+                            description: URL of the GitLab instance, such as https://gitlab.com, with or without /api/v4. Required. Only repositories on that
+                              host receive reports.
                             type: string
                             pattern: ^https?://[-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]+(/[-A-Za-z0-9._~/]*)?$
                             minLength: 1
                             maxLength: 2048
                             x-kubernetes-validations:
                               - rule: isURL(self) && url(self).getHostname() != ''
-                                message: not a URL with a host
+                                message: must be a URL with a host
                               - rule: "!self.matches('^https?://[^/?#]*@')"
-                                message: a URL may not have a user name or password in it; use auth
+                                message: a URL must not contain a username or password; use auth
                           sshHost:
-                            description: The host in the GitRepos' SSH addresses, if it is not the host of apiUrl.
+                            description: Host in the GitRepos' SSH URLs, if it differs from the apiUrl host.
                             type: string
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             minLength: 1
                             maxLength: 253
                           tls:
-                            description: The private CA to trust for apiUrl.
+                            description: TLS settings for apiUrl.
                             type: object
                             required:
                               - caSecretRef
                             properties:
                               caSecretRef:
-                                description: The CA certificates (PEM) to trust, in place of the system's.
+                                description: CA certificates (PEM) to trust instead of the system certificates.
                                 type: object
                                 required:
                                   - namespace
@@ -1176,45 +1170,45 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                       webhook:
-                        description: An HTTP request to any receiver.
+                        description: Sends an HTTP request to any receiver.
                         type: object
                         x-kubernetes-validations:
                           - rule: "!has(self.body) || !has(self.method) || !(self.method in ['GET', 'HEAD'])"
-                            message: GET and HEAD send no body
+                            message: GET and HEAD requests have no body
                             fieldPath: .body
                           - rule: "!has(self.url) || !has(self.urlSecretRef)"
                             message: url and urlSecretRef are both set
                             fieldPath: .urlSecretRef
                           - rule: "!has(self.url) || !has(self.tls) || !self.url.startsWith('http://')"
-                            message: http:// does not use tls
+                            message: tls cannot be used with an http:// URL
                             fieldPath: .tls
                           - rule: "!has(self.auth) || !has(self.auth.header) || !has(self.headers) || self.headers.all(it, it.lowerAscii() !=
                               self.auth.header.name.lowerAscii())"
-                            message: auth.header sends this header too
+                            message: auth.header also sets this header
                             fieldPath: .headers
                           - rule: "!has(self.auth) || !has(self.auth.body) || !((has(self.method) && self.method in ['GET', 'HEAD']) || (has(self.contentType)
                               && self.contentType.startsWith('text/plain')))"
-                            message: auth.body needs a JSON or form body
+                            message: auth.body requires a JSON or form body
                             fieldPath: .auth.body
                           - rule: "!has(self.format) || self.format == 'template' || !has(self.body)"
-                            message: body is used only with format template
+                            message: "body is used only with format: template"
                             fieldPath: .body
                           - rule: "!has(self.format) || self.format == 'template' || !has(self.contentType)"
-                            message: contentType is used only with format template
+                            message: "contentType is used only with format: template"
                             fieldPath: .contentType
                           - rule: has(self.remember) == has(self.followUp)
-                            message: remember and followUp need each other
+                            message: remember and followUp must be set together
                             fieldPath: .remember
                           - rule: "!has(self.remember) || !has(self.method) || !(self.method in ['GET', 'HEAD'])"
-                            message: GET and HEAD make nothing to follow up
+                            message: GET and HEAD requests cannot have follow-ups
                             fieldPath: .remember
                           - rule: "!has(self.perCommit) || !self.perCommit || (!has(self.followUp) && (!has(self.format) || self.format == 'template'))"
-                            message: perCommit needs format template, and no followUp
+                            message: "perCommit requires format: template and cannot be used with followUp"
                             fieldPath: .perCommit
                         properties:
                           preset:
-                            description: The receiver's service. It supplies the body, the events and what else that service needs. `when` narrows it, and
-                              other written fields win.
+                            description: Provides the body, events and other settings for a service. `when` is combined with the preset's filter; other fields
+                              override the preset.
                             type: string
                             enum:
                               - slack
@@ -1228,23 +1222,23 @@ spec:
                               - issue
                               - pagerduty
                           channel:
-                            description: The channel in which a preset's bot posts. It is a template, and the other templates read its result as `channel`.
+                            description: Channel that the preset's bot posts to. Can be a template. Available in other templates as `channel`.
                             type: string
                             minLength: 1
                             maxLength: 256
                           url:
-                            description: "The receiver's URL: http or https. The part after the host may be a template; inserted values are percent-encoded."
+                            description: HTTP(S) URL of the receiver. The part after the host can be a template; inserted values are percent-encoded.
                             type: string
                             pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                             minLength: 1
                             maxLength: 2048
                             x-kubernetes-validations:
                               - rule: isURL(self) && url(self).getHostname() != ''
-                                message: not a URL with a host
+                                message: must be a URL with a host
                               - rule: "!self.matches('^https?://[^/?#]*@')"
-                                message: a URL may not have a user name or password in it; use auth
+                                message: a URL must not contain a username or password; use auth
                           urlSecretRef:
-                            description: The receiver's URL from a Secret, instead of url. It cannot be a template.
+                            description: Receiver URL from a Secret, instead of url. Cannot be a template.
                             type: object
                             required:
                               - namespace
@@ -1270,8 +1264,8 @@ spec:
                                 minLength: 1
                                 maxLength: 253
                           query:
-                            description: 'Parameters to set in the URL, also in one from a Secret, like wait: "true". Its other parameters stay. They are no
-                              templates. Default: none.'
+                            description: 'Query parameters to set in the URL (including a URL from a Secret), such as wait: "true". Other parameters are
+                              preserved. Templates are not supported.'
                             type: object
                             maxProperties: 10
                             additionalProperties:
@@ -1280,7 +1274,7 @@ spec:
                               minLength: 1
                               maxLength: 100
                           method:
-                            description: The request's method. Default POST. GET and HEAD send no body.
+                            description: "HTTP method. GET and HEAD requests have no body. Default: POST."
                             type: string
                             enum:
                               - POST
@@ -1291,7 +1285,7 @@ spec:
                               - HEAD
                               - OPTIONS
                           headers:
-                            description: Extra request headers. Values may be templates. For a secret, use auth.
+                            description: Additional request headers. Values can be templates. For secrets, use auth.
                             type: object
                             maxProperties: 20
                             x-kubernetes-validations:
@@ -1305,17 +1299,16 @@ spec:
                               pattern: ^([!-~]([ -~]*[!-~])?)?$
                               maxLength: 256
                           format:
-                            description: event sends the documented JSON of the event, cloudevents the same as a CloudEvent (1.0, structured), template sends
-                              body. Default event.
+                            description: "event sends the event as JSON. cloudevents sends it as a structured CloudEvent 1.0. template sends the rendered
+                              body. Default: event."
                             type: string
                             enum:
                               - event
                               - cloudevents
                               - template
                           contentType:
-                            description: The body's content type for format template. Inserted values are escaped for this type, and a JSON body is checked
-                              before it is sent. text/plain is sent as text/plain; charset=utf-8, and both spellings are accepted.
-                              Default application/json.
+                            description: "Content type for format: template. Inserted values are escaped accordingly, and JSON is validated before sending.
+                              text/plain is always sent with charset=utf-8. Default: application/json."
                             type: string
                             enum:
                               - application/json
@@ -1323,19 +1316,19 @@ spec:
                               - text/plain
                               - text/plain; charset=utf-8
                           body:
-                            description: "The request's body for format template: a Handlebars template over the event's data."
+                            description: "Request body for format: template. A Handlebars template rendered with the event data."
                             type: string
                             minLength: 1
                             maxLength: 32768
                           auth:
-                            description: The request's authentication. Exactly one of bearer, basic, header and body.
+                            description: Request authentication. Set exactly one of bearer, basic, header or body.
                             type: object
                             x-kubernetes-validations:
                               - rule: "[has(self.bearer), has(self.basic), has(self.header), has(self.body)].filter(it, it).size() == 1"
-                                message: exactly one of bearer, basic, header and body is needed
+                                message: exactly one of bearer, basic, header and body is required
                             properties:
                               bearer:
-                                description: "Authorization: Bearer, with a token from a Secret."
+                                description: Bearer authentication with a token from a Secret.
                                 type: object
                                 required:
                                   - secretRef
@@ -1367,14 +1360,14 @@ spec:
                                         minLength: 1
                                         maxLength: 253
                               basic:
-                                description: "Authorization: Basic, with a user name and password from a Secret."
+                                description: Basic authentication with a username and password from a Secret.
                                 type: object
                                 required:
                                   - usernameSecretRef
                                   - passwordSecretRef
                                 properties:
                                   usernameSecretRef:
-                                    description: The user name.
+                                    description: The username.
                                     type: object
                                     required:
                                       - namespace
@@ -1433,7 +1426,7 @@ spec:
                                   - secretRef
                                 properties:
                                   name:
-                                    description: Name of the header, such as X-Api-Key, or Authorization for a custom scheme.
+                                    description: Header name, such as X-Api-Key, or Authorization for a custom scheme.
                                     type: string
                                     pattern: ^[-A-Za-z0-9!#$%&'*+.^_`|~]+$
                                     minLength: 1
@@ -1444,7 +1437,7 @@ spec:
                                           pgrade|content-type)$)')"
                                         message: this header is set by Signalman or its HTTP client
                                   secretRef:
-                                    description: The header's whole value.
+                                    description: The full header value.
                                     type: object
                                     required:
                                       - namespace
@@ -1470,19 +1463,19 @@ spec:
                                         minLength: 1
                                         maxLength: 253
                               body:
-                                description: A field whose value comes from a Secret. It is added at the top level of a JSON or form body.
+                                description: A top-level field added to a JSON or form body, with its value from a Secret.
                                 type: object
                                 required:
                                   - secretRef
                                 properties:
                                   field:
-                                    description: Name of the field, such as routing_key. Leave it out of the template. Required, unless the preset supplies it.
+                                    description: Field name, such as routing_key. Omit the field from the template. Required unless the preset provides it.
                                     type: string
                                     pattern: ^[-_a-zA-Z0-9]+$
                                     minLength: 1
                                     maxLength: 64
                                   secretRef:
-                                    description: The field's value.
+                                    description: The field value.
                                     type: object
                                     required:
                                       - namespace
@@ -1508,13 +1501,13 @@ spec:
                                         minLength: 1
                                         maxLength: 253
                           signing:
-                            description: Signs requests according to Standard Webhooks 1.0, in the header webhook-signature.
+                            description: Signs requests according to Standard Webhooks 1.0, in the webhook-signature header.
                             type: object
                             required:
                               - secretRef
                             properties:
                               secretRef:
-                                description: "The secret: whsec_ and the base64 of 24 to 64 random bytes."
+                                description: "Signing secret: whsec_ followed by 24 to 64 random bytes in base64."
                                 type: object
                                 required:
                                   - namespace
@@ -1540,7 +1533,7 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                               previousSecretRef:
-                                description: The previous secret, during a rotation. Requests are then signed with both secrets.
+                                description: Previous secret, for rotation. Requests are signed with both secrets.
                                 type: object
                                 required:
                                   - namespace
@@ -1566,14 +1559,14 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                           tls:
-                            description: The private CA to trust for the receiver, and the client certificate.
+                            description: TLS settings for the receiver.
                             type: object
                             x-kubernetes-validations:
                               - rule: has(self.caSecretRef) || has(self.clientCertSecretRef)
-                                message: caSecretRef or clientCertSecretRef is needed
+                                message: caSecretRef or clientCertSecretRef is required
                             properties:
                               caSecretRef:
-                                description: The CA certificates (PEM) to trust, in place of the system's.
+                                description: CA certificates (PEM) to trust instead of the system certificates.
                                 type: object
                                 required:
                                   - namespace
@@ -1599,7 +1592,7 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                               clientCertSecretRef:
-                                description: A Secret of type kubernetes.io/tls with the client certificate (tls.crt) and its key (tls.key).
+                                description: A kubernetes.io/tls Secret with the client certificate (tls.crt) and key (tls.key).
                                 type: object
                                 required:
                                   - namespace
@@ -1618,44 +1611,45 @@ spec:
                                     minLength: 1
                                     maxLength: 253
                           deliveredWhen:
-                            description: "A CEL expression over `answer`, the body of the receiver's response as JSON or else as text. A message counts as
-                              delivered if the status is 2xx and the expression is true. Default: 2xx is enough."
+                            description: CEL expression evaluated against `answer`, the response body (parsed as JSON if possible). If set, delivery succeeds
+                              only when the status is 2xx and the expression is true.
                             type: string
                             minLength: 1
                             maxLength: 1024
                           remember:
-                            description: "Values to keep from the answer to the first request, by name: CEL expressions over `answer`, each giving a string or
-                              a whole number. followUp reads them as remembered.NAME."
+                            description: Named values to save from the response to the first request. Each is a CEL expression on `answer` that returns a
+                              string or integer. Available in followUp as remembered.NAME.
                             type: object
                             maxProperties: 5
                             x-kubernetes-validations:
                               - rule: size(self) > 0 && self.all(name, name.size() <= 32 && name.matches('^[a-z][a-zA-Z0-9]*$'))
-                                message: at least one value is needed, each with a name of letters and digits that begins with a small letter
+                                message: at least one value is required; names must be alphanumeric and start with a lowercase letter
                             additionalProperties:
                               type: string
                               minLength: 1
                               maxLength: 1024
                           followUp:
-                            description: "The requests for later messages, which continue what the first request made: an edit, a reply. Needs remember."
+                            description: Requests for later messages, for example to edit or reply to the first message. Requires remember.
                             type: object
                             required:
                               - requests
                             properties:
                               per:
-                                description: "commit: later messages of the same commit follow up. failure: only a failure makes the first request, and all
-                                  messages until its end follow up. Default commit."
+                                description: "With commit, later messages about the same commit are sent as follow-ups. With failure, only a failure sends the
+                                  first request, and later messages are sent as follow-ups until the failure is resolved. Default:
+                                  commit."
                                 type: string
                                 enum:
                                   - commit
                                   - failure
                               lostWhen:
-                                description: "A CEL expression over `status` and `answer` of a refused follow-up. If it is true, the first request is sent again.
-                                  Default: status in [301, 404, 410]."
+                                description: "CEL expression evaluated against `status` and `answer` when a follow-up is rejected. If it is true, the first
+                                  request is resent. Default: status in [301, 404, 410]."
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
                               requests:
-                                description: Sent in this order, to the webhook's host and with its headers and credentials. If one fails, all are repeated.
+                                description: Requests sent in order to the webhook's host, with its headers and credentials. If one fails, all are retried.
                                 type: array
                                 minItems: 1
                                 maxItems: 3
@@ -1663,16 +1657,16 @@ spec:
                                   type: object
                                   x-kubernetes-validations:
                                     - rule: "!has(self.body) || !has(self.method) || !(self.method in ['GET', 'HEAD'])"
-                                      message: GET and HEAD send no body
+                                      message: GET and HEAD requests have no body
                                       fieldPath: .body
                                   properties:
                                     when:
-                                      description: "A CEL expression over the event's data. The request is sent only if it is true. Default: always."
+                                      description: CEL expression evaluated against the event data. If set, the request is sent only when it is true.
                                       type: string
                                       minLength: 1
                                       maxLength: 1024
                                     method:
-                                      description: "The request's method. Default: the webhook's."
+                                      description: "HTTP method. Default: the webhook's method."
                                       type: string
                                       enum:
                                         - POST
@@ -1683,24 +1677,23 @@ spec:
                                         - HEAD
                                         - OPTIONS
                                     path:
-                                      description: "A template. With a leading / it replaces the path and query of the webhook's URL; without, it is appended to that
-                                        path. Default: the webhook's URL."
+                                      description: "Path template. With a leading /, it replaces the path and query of the webhook URL; otherwise it is appended to the
+                                        path. Default: the webhook URL."
                                       type: string
                                       pattern: ^([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})+$
                                       minLength: 1
                                       maxLength: 2048
                                       x-kubernetes-validations:
                                         - rule: "!self.matches('^([a-zA-Z]+:)?//')"
-                                          message: a follow-up goes to the webhook's host; write only the path
+                                          message: a follow-up is sent to the webhook's host; specify only the path
                                     body:
-                                      description: "A template of the webhook's contentType. Default: the body that the first request would have for this message."
+                                      description: "Body template, in the webhook's contentType. Default: the webhook's body, rendered for this message."
                                       type: string
                                       minLength: 1
                                       maxLength: 32768
                           mentions:
-                            description: "Maps a login on the git host, in upper or lower case, to that person's id in the chat, like ada: U0123456789.
-                              Templates read the authors of a message's pull requests and pushed commits as mentions. Default:
-                              none."
+                            description: "Maps git host usernames (case-insensitive) to chat user IDs, such as ada: U0123456789. Matching authors of pull
+                              requests and pushed commits are available in templates as mentions."
                             type: object
                             maxProperties: 500
                             additionalProperties:
@@ -1709,18 +1702,18 @@ spec:
                               minLength: 1
                               maxLength: 128
                           mentionGroup:
-                            description: "The group that each failure mentions, such as whoever is on call: the id of a Slack user group or a Discord role, or
-                              the name of a Mattermost group. Templates read it as mentionGroup. Default: none."
+                            description: "Group to mention on failures, such as the on-call team: a Slack user group ID, Discord role ID or Mattermost group
+                              name. Available in templates as mentionGroup."
                             type: string
                             pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
                             minLength: 1
                             maxLength: 128
                           perCommit:
-                            description: true sends one request for each commit whose status changes, also a replaced or rolled-back one. Templates read that
-                              commit as `commit`, and body reads status.state and status.description. Default false.
+                            description: "Sends one request per commit whose status changes, including replaced and rolled-back commits. Templates receive
+                              that commit as `commit`; body can also use status.state and status.description. Default: false."
                             type: boolean
                           timeout:
-                            description: How long one request may take. Default 10s.
+                            description: "Request timeout. Default: 10s."
                             type: string
                             pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
@@ -1730,11 +1723,11 @@ spec:
                                   duration(self)].all(it, it >= duration('1s') && it <= duration('30s'))"
                                 message: expected 1s to 30s
                       history:
-                        description: Keeps what each GitRepo runs on each stage, and its last rollouts, in a RolloutHistory. It has no fields, and takes
-                          none of events, when, unchanged and order.
+                        description: Records the current deployment and recent rollouts of each GitRepo and stage in a RolloutHistory. Has no fields.
+                          Cannot be combined with events, when, unchanged or order.
                         type: object
                       "on":
-                        description: The former name of events. Write events.
+                        description: Former name of events. Use events instead.
                         type: array
                         minItems: 1
                         maxItems: 27
@@ -1770,7 +1763,7 @@ spec:
                             - AppRecovered
                             - AppRemoved
                       "true":
-                        description: The former name of events. Write events.
+                        description: Former name of events. Use events instead.
                         type: array
                         minItems: 1
                         maxItems: 27
@@ -1806,8 +1799,8 @@ spec:
                             - AppRecovered
                             - AppRemoved
                 targets:
-                  description: "Stages: groups of clusters that are reported separately. GitRepoReady for a target means that all its clusters are
-                    ready. Clusters that match no target form the unnamed target."
+                  description: Groups of clusters, usually stages, that are reported separately. GitRepoReady for a target means that all its
+                    clusters are ready. Clusters that match no target belong to the unnamed target.
                   type: array
                   minItems: 1
                   maxItems: 20
@@ -1821,21 +1814,20 @@ spec:
                       - match
                     properties:
                       name:
-                        description: The target's name, unique in the Notification. Default status contexts end with it, and the target's streams are
-                          stored under it.
+                        description: Target name, unique in the Notification. Appended to default status contexts. Streams are stored under this name.
                         type: string
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                         minLength: 1
                         maxLength: 63
                       suspend:
-                        description: true mutes the target. Default false.
+                        description: "Mutes the target. Default: false."
                         type: boolean
                       timing:
-                        description: The durations that decide when a rollout counts as deployed or failed.
+                        description: Durations that determine when a rollout is considered deployed or failed.
                         type: object
                         properties:
                           settle:
-                            description: How long everything must stay ready before a success is reported. Default 15s.
+                            description: "How long all resources must stay ready before success is reported. Default: 15s."
                             type: string
                             pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
@@ -1845,9 +1837,8 @@ spec:
                                   duration(self)].all(it, it >= duration('0s') && it <= duration('10m'))"
                                 message: expected 0s to 10m
                           errorGrace:
-                            description: How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself.
-                              Values below 10s count as 10s. Default 3m, and 10s for errors that no retry fixes, such as an
-                              invalid manifest.
+                            description: "How long a cluster error can last before it is reported as a failure. Fleet often recovers automatically. Values
+                              below 10s are treated as 10s. Default: 3m, or 10s for permanent errors such as an invalid manifest."
                             type: string
                             pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
@@ -1857,7 +1848,7 @@ spec:
                                   duration(self)].all(it, it >= duration('0s') && it <= duration('168h'))"
                                 message: expected 0s to 168h
                           notReadyDeadline:
-                            description: How long a bundle may stay not ready, or a rollout make no progress, before it counts as a failure. Default 10m.
+                            description: "How long a bundle can remain not ready, or a rollout can stall, before it is reported as failed. Default: 10m."
                             type: string
                             pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
@@ -1867,7 +1858,7 @@ spec:
                                   duration(self)].all(it, it >= duration('1s') && it <= duration('168h'))"
                                 message: expected 1s to 168h
                           maxHold:
-                            description: How long a webhook message waits if the git host cannot be asked which commit is newer. Default 10m.
+                            description: "How long a webhook message is delayed if the git host cannot be queried for the commit order. Default: 10m."
                             type: string
                             pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                             minLength: 1
@@ -1893,7 +1884,7 @@ spec:
                         type: object
                         x-kubernetes-validations:
                           - rule: has(self.clusterName) || has(self.clusterGroup) || has(self.clusterSelector)
-                            message: at least one of clusterName, clusterGroup and clusterSelector is needed
+                            message: at least one of clusterName, clusterGroup and clusterSelector is required
                         properties:
                           clusterName:
                             description: The Cluster's metadata.name, or its display name in Rancher.
@@ -1902,13 +1893,13 @@ spec:
                             minLength: 1
                             maxLength: 63
                           clusterGroup:
-                            description: The name of a ClusterGroup that contains the Cluster, in the Cluster's namespace.
+                            description: Name of a ClusterGroup that contains the Cluster, in the Cluster's namespace.
                             type: string
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             minLength: 1
                             maxLength: 253
                           clusterSelector:
-                            description: A standard Kubernetes label selector for the Clusters. All its conditions must match.
+                            description: Kubernetes label selector for the Clusters.
                             type: object
                             properties:
                               matchLabels:
@@ -1923,7 +1914,7 @@ spec:
                                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                                   maxLength: 63
                               matchExpressions:
-                                description: Conditions on labels; all must match.
+                                description: Label selector requirements. All must match.
                                 type: array
                                 maxItems: 20
                                 items:
@@ -1934,11 +1925,11 @@ spec:
                                   x-kubernetes-validations:
                                     - rule: "self.operator in ['In', 'NotIn'] ? has(self.values) && self.values.size() > 0 : !has(self.values) || self.values.size() ==
                                         0"
-                                      message: In and NotIn need at least one value; Exists and DoesNotExist take none
+                                      message: In and NotIn require at least one value; Exists and DoesNotExist do not accept values
                                       fieldPath: .values
                                   properties:
                                     key:
-                                      description: Key of the label.
+                                      description: Label key.
                                       type: string
                                       pattern: ^([a-z0-9][-a-z0-9.]{0,252}/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                                       minLength: 1
@@ -1953,7 +1944,7 @@ spec:
                                         - Exists
                                         - DoesNotExist
                                     values:
-                                      description: The values for In and NotIn.
+                                      description: Values for In and NotIn.
                                       type: array
                                       maxItems: 50
                                       items:
@@ -1961,8 +1952,8 @@ spec:
                                         pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                                         maxLength: 63
                       destinations:
-                        description: Overrides for this target. An entry changes the destination of the same name, field by field. An entry with a new
-                          name adds a destination for this target only.
+                        description: Destination overrides for this target. An entry is merged field by field into the destination with the same name. A
+                          new name adds a destination for this target only.
                         type: array
                         minItems: 1
                         maxItems: 20
@@ -1975,11 +1966,11 @@ spec:
                             - name
                           x-kubernetes-validations:
                             - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook), has(self.history)].filter(it, it).size() < 2"
-                              message: only one of github, gitea, gitlab, webhook, history may be set; make one destination for each
+                              message: only one of github, gitea, gitlab, webhook, history may be set; use a separate destination for each
                             - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook), has(self.history)].filter(it, it).size() > 0 ||
                                 has(self.events) || has(self.on) || has(self.__true__) || has(self.when) || has(self.unchanged) ||
                                 has(self.untargeted) || has(self.order) || has(self.suspend)"
-                              message: a destination needs github, gitea, gitlab, webhook, history, or a field that overrides an inherited destination
+                              message: a destination requires github, gitea, gitlab, webhook, history, or a field that overrides an inherited destination
                             - rule: "!has(self.github) && !has(self.gitea) && !has(self.gitlab) || !has(self.events) || self.events.all(it, it in
                                 ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
                               message: a destination on a git host can report only GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack,
@@ -1997,18 +1988,19 @@ spec:
                             - rule: "[has(self.events), has(self.on), has(self.__true__)].filter(it, it).size() < 2"
                               message: events and its former name, on, are both set. Keep events
                             - rule: "!has(self.history) || !has(self.events) && !has(self.when) && !has(self.unchanged) && !has(self.order)"
-                              message: a history gets every event in order, so it takes none of events, when, unchanged, order
+                              message: a history destination receives every event in order, so it does not support events, when, unchanged, order
                           properties:
                             name:
-                              description: The destination's name, unique in the Notification. Its streams are stored under this name.
+                              description: Destination name, unique in the Notification. Streams are stored under this name.
                               type: string
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                               minLength: 1
                               maxLength: 63
                             events:
-                              description: "The events to send. Default for a git host: GitRepoDeploying (except for repositoryDispatch), GitRepoReady,
-                                GitRepoFailed, GitRepoRolledBack, and for a comment GitRepoWaiting. Default for a webhook: those
-                                of its preset, or else GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded."
+                              description: "Events to send. Default for git hosts: GitRepoDeploying (except for repositoryDispatch), GitRepoReady,
+                                GitRepoFailed, GitRepoRolledBack and, for comments, GitRepoWaiting. Default for webhooks: the
+                                preset's events or, without a preset, GitRepoReady, GitRepoFailed, GitRepoRolledBack and
+                                GitRepoDegraded."
                               type: array
                               minItems: 1
                               maxItems: 27
@@ -2044,38 +2036,39 @@ spec:
                                   - AppRecovered
                                   - AppRemoved
                             when:
-                              description: A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it
-                                were not in `events`.
+                              description: CEL expression evaluated against the event data. If it is false, the event is treated as if it were not in `events`.
                               type: string
                               minLength: 1
                               maxLength: 1024
                             unchanged:
-                              description: skip leaves out the GitRepos and stages that a commit does not change. A new failure, its end and a rollback are
-                                still sent. Default report; for a deployment, skip.
+                              description: "skip omits GitRepos and stages that a commit does not change. New failures, recoveries and rollbacks are still sent.
+                                Default: skip for deployments, otherwise report."
                               type: string
                               enum:
                                 - report
                                 - skip
                             untargeted:
-                              description: "The event for apps that Fleet uninstalls because a cluster's labels or groups changed: AppRemoved (removal), or
-                                AppFailed (failure), which pages. Default removal."
+                              description: "Event to send when Fleet uninstalls an app because a cluster's labels or groups changed: AppRemoved (removal) or
+                                AppFailed (failure), which triggers a page. Default: removal."
                               type: string
                               enum:
                                 - removal
                                 - failure
                             order:
-                              description: latest sends the newest state once the receiver is reachable; every sends each message, in order. Default latest.
+                              description: "latest sends only the newest state once the receiver is reachable. every sends all messages in order. Default:
+                                latest."
                               type: string
                               enum:
                                 - latest
                                 - every
                             suspend:
-                              description: true mutes this destination. Default false.
+                              description: "Mutes this destination. Default: false."
                               type: boolean
                             overridable:
-                              description: "Only in a ClusterNotification. The fields that a tenant's Notification may change and still inherit this
-                                destination's secrets, beside those that say when it is sent. One list limits a grant in every
-                                target. Default: none without a grant, all with one."
+                              description: "ClusterNotification only. Fields that a tenant's Notification can change while still inheriting this destination's
+                                secrets, in addition to those that control when messages are sent. If the list is set in any
+                                target, namespaces with a grant are restricted in every target. Default: all fields if the
+                                namespace has a grant, otherwise none."
                               type: array
                               maxItems: 67
                               items:
@@ -2149,56 +2142,55 @@ spec:
                                   - gitlab.pullRequestComment.sources
                                   - gitlab.deployment.environment
                             final:
-                              description: Only in a ClusterNotification. true lets no Notification change this destination in any target, and no GitRepo's
-                                annotation mute it. Default false.
+                              description: "ClusterNotification only. Prevents Notifications from changing this destination in any target, and GitRepo
+                                annotations from muting it. Default: false."
                               type: boolean
                             github:
-                              description: Reports to the GitRepo's own repository on GitHub. Exactly one of commitStatus, checkRun, pullRequestComment,
+                              description: Reports to the GitRepo's repository on GitHub. Set exactly one of commitStatus, checkRun, pullRequestComment,
                                 deployment, repositoryDispatch.
                               type: object
                               x-kubernetes-validations:
                                 - rule: "[has(self.commitStatus), has(self.checkRun), has(self.pullRequestComment), has(self.deployment),
                                     has(self.repositoryDispatch)].filter(it, it).size() == 1"
-                                  message: exactly one of commitStatus, checkRun, pullRequestComment, deployment, repositoryDispatch is needed
+                                  message: exactly one of commitStatus, checkRun, pullRequestComment, deployment, repositoryDispatch is required
                               properties:
                                 commitStatus:
-                                  description: A commit status on the commit that is deployed.
+                                  description: Sets a commit status on the deployed commit.
                                   type: object
                                   properties:
                                     context:
-                                      description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by
-                                        target.name in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                      description: "Name of the status. Can be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                        `fleet/<namespace>/<gitrepo>`, or `fleet/<namespace>@<branch>` for a group, followed by
+                                        target.name in parentheses. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
                                       maxLength: 255
                                     description:
-                                      description: "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the
-                                        default text). Commits that a later commit replaced keep the default text."
+                                      description: Template for the status text, truncated to 140 characters. Can also use status.state and status.description (the
+                                        default text). Replaced commits keep the default text.
                                       type: string
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 1024
                                     group:
-                                      description: repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It
-                                        succeeds when all of them are deployed. Default gitRepo.
+                                      description: "repository combines the namespace's GitRepos that track the same repository and branch into one status, which
+                                        succeeds when all are deployed. Default: gitRepo."
                                       type: string
                                       enum:
                                         - gitRepo
                                         - repository
                                     scope:
-                                      description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
-                                        it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves
-                                        out GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default
-                                        gitRepo.
+                                      description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
+                                        destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all
+                                        apps. Default: gitRepo."
                                       type: string
                                       enum:
                                         - gitRepo
                                         - apps
                                     healthyFor:
-                                      description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
-                                        long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
+                                      description: Soak time, such as 30m or 3d. Makes the status a gate, which succeeds once the commit has been healthy on every
+                                        cluster for this long. A gate's default name is `gate/<namespace>/<gitrepo>`.
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2208,8 +2200,8 @@ spec:
                                             duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                           message: expected 1s to 720h
                                     unreadyGrace:
-                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
-                                        time. Errors and crash loops get no grace. Default 0s: they restart it at once."
+                                      description: "Grace period for a gate. Resources that are not ready for less than this (for example, during autoscaling) pause the
+                                        soak time instead of restarting it. Does not apply to errors or crash loops. Default: 0s."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2219,71 +2211,69 @@ spec:
                                             duration(self)].all(it, it >= duration('0s') && it <= duration('1h'))"
                                           message: expected 0s to 1h
                                     pullRequestHeads:
-                                      description: Also put the final status on the head commits of the pull requests that came in with the commit. Default true.
+                                      description: "Also sets the final status on the head commits of the pull requests included in the rollout. Default: true."
                                       type: boolean
                                     targetUrl:
-                                      description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                        percent-encoded. Default: the board, or else the pull request or the commit."
+                                      description: "HTTP(S) URL that the status links to. The part after the host can be a template; inserted values are
+                                        percent-encoded. Default: the board if available, otherwise the pull request or commit."
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                       minLength: 1
                                       maxLength: 2048
                                       x-kubernetes-validations:
                                         - rule: isURL(self) && url(self).getHostname() != ''
-                                          message: not a URL with a host
+                                          message: must be a URL with a host
                                         - rule: "!self.matches('^https?://[^/?#]*@')"
-                                          message: a URL may not have a user name or password in it
+                                          message: a URL must not contain a username or password
                                 checkRun:
-                                  description: A check run on the commit that is deployed, with a page about its clusters and errors. Needs a GitHub App.
+                                  description: Creates a check run on the deployed commit, listing clusters and errors. Requires a GitHub App.
                                   type: object
                                   properties:
                                     scope:
-                                      description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
-                                        it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves
-                                        out GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default
-                                        gitRepo.
+                                      description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
+                                        destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all
+                                        apps. Default: gitRepo."
                                       type: string
                                       enum:
                                         - gitRepo
                                         - apps
                                     detailsUrl:
-                                      description: "The URL of the check's Details link: http or https. The part after the host may be a template. Default: the check's
-                                        own page on GitHub."
+                                      description: "HTTP(S) URL of the Details link. The part after the host can be a template. Default: the check's page on GitHub."
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                       minLength: 1
                                       maxLength: 2048
                                       x-kubernetes-validations:
                                         - rule: isURL(self) && url(self).getHostname() != ''
-                                          message: not a URL with a host
+                                          message: must be a URL with a host
                                         - rule: "!self.matches('^https?://[^/?#]*@')"
-                                          message: a URL may not have a user name or password in it
+                                          message: a URL must not contain a username or password
                                 pullRequestComment:
-                                  description: One comment on each pull request that a rollout brings in. The comment is edited as the state changes.
+                                  description: Posts one comment on each pull request in a rollout, and updates it as the state changes.
                                   type: object
                                   properties:
                                     body:
-                                      description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                        are escaped. Default: the verdict, the errors and a table of the rows."
+                                      description: "Markdown template for the comment, shared by all targets. Can use pullRequest and rows; inserted values are escaped.
+                                        Default: the outcome, the errors and a status table."
                                       type: string
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 32768
                                     announceFailures:
-                                      description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                        mentions its author. An edit notifies nobody. That comment is edited when the failure
-                                        ends. Default: false."
+                                      description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
+                                        first comment was posted. (Editing a comment does not notify anyone.) The additional
+                                        comment is updated on recovery. Default: false."
                                       type: boolean
                                     cherryPicks:
-                                      description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
+                                      description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
                                       type: boolean
                                     previews:
-                                      description: "Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."
+                                      description: "Also comments on open pull requests from the branch that a GitRepo tracks. Default: false."
                                       type: boolean
                                     sources:
-                                      description: "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart:
-                                        acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that
-                                        a bundle deploys. Default: none."
+                                      description: "Application repositories on the same host whose pull requests also receive comments, such as cart: acme/cart. Set
+                                        the label source.signalman.dev/cart in fleet.yaml to the full SHA that the bundle
+                                        deploys."
                                       type: object
                                       maxProperties: 100
                                       additionalProperties:
@@ -2292,19 +2282,17 @@ spec:
                                         minLength: 1
                                         maxLength: 255
                                 deployment:
-                                  description: A GitHub deployment for each rollout, with statuses that follow its progress. It merges nothing and waits for no
-                                    checks.
+                                  description: Creates a GitHub deployment for each rollout and updates its status. Does not auto-merge or wait for checks.
                                   type: object
                                   properties:
                                     environment:
-                                      description: "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by target.name in
-                                        brackets. Deployments with the same name share one environment on GitHub."
+                                      description: "Environment name. Can be a template. Default: `fleet/<namespace>/<gitrepo>`, followed by target.name in parentheses.
+                                        Deployments with the same name share one GitHub environment."
                                       type: string
                                       minLength: 1
                                       maxLength: 255
                                     environmentUrl:
-                                      description: "The URL of the View deployment link: http or https. May be a template; inserted values are percent-encoded. Default:
-                                        no link."
+                                      description: HTTP(S) URL of the View deployment link. Can be a template; inserted values are percent-encoded.
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*|([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]|\{\{[-A-Za-z0-9._
                                         ]+\}\})*\{\{[-A-Za-z0-9._
@@ -2313,42 +2301,42 @@ spec:
                                       maxLength: 2048
                                       x-kubernetes-validations:
                                         - rule: self.matches('^https?://[^/?#]*\\{\\{') || (isURL(self) && url(self).getHostname() != '')
-                                          message: not a URL with a host
+                                          message: must be a URL with a host
                                         - rule: "!self.matches('^https?://[^/?#]*@')"
-                                          message: a URL may not have a user name or password in it
+                                          message: a URL must not contain a username or password
                                     logUrl:
-                                      description: "The URL of the deployment's log: http or https. The part after the host may be a template. Default: no link."
+                                      description: HTTP(S) URL of the deployment log. The part after the host can be a template.
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                       minLength: 1
                                       maxLength: 2048
                                       x-kubernetes-validations:
                                         - rule: isURL(self) && url(self).getHostname() != ''
-                                          message: not a URL with a host
+                                          message: must be a URL with a host
                                         - rule: "!self.matches('^https?://[^/?#]*@')"
-                                          message: a URL may not have a user name or password in it
+                                          message: a URL must not contain a username or password
                                     production:
-                                      description: "Whether this is a production environment. Default: GitHub assumes true only for the environment named production."
+                                      description: "Whether this is a production environment. Default: true only for the environment named production."
                                       type: boolean
                                     transient:
-                                      description: Whether the environment is temporary, like a preview. Default false.
+                                      description: "Whether the environment is temporary, such as a preview. Default: false."
                                       type: boolean
                                 repositoryDispatch:
-                                  description: Starts GitHub Actions workflows of the repository; `github.event.client_payload` is the event.
+                                  description: Triggers GitHub Actions workflows in the repository. `github.event.client_payload` contains the event.
                                   type: object
                                   properties:
                                     eventType:
-                                      description: The event type that a workflow lists in `on.repository_dispatch.types`. Default fleet.
+                                      description: "Event type to list in the workflow's `on.repository_dispatch.types`. Default: fleet."
                                       type: string
                                       pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                                       minLength: 1
                                       maxLength: 100
                                 auth:
-                                  description: Credentials to use instead of Signalman's own GitHub App or token. Exactly one of tokenSecretRef and appSecretRef.
+                                  description: Credentials to use instead of Signalman's GitHub App or token. Set either tokenSecretRef or appSecretRef.
                                   type: object
                                   x-kubernetes-validations:
                                     - rule: has(self.tokenSecretRef) != has(self.appSecretRef)
-                                      message: exactly one of tokenSecretRef and appSecretRef is needed
+                                      message: exactly one of tokenSecretRef and appSecretRef is required
                                   properties:
                                     tokenSecretRef:
                                       description: A GitHub token.
@@ -2377,7 +2365,7 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                     appSecretRef:
-                                      description: "Another GitHub App: a Secret with the keys appId and privateKey (PEM)."
+                                      description: Secret with the appId and privateKey (PEM) of a GitHub App.
                                       type: object
                                       required:
                                         - namespace
@@ -2396,31 +2384,31 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                 apiUrl:
-                                  description: The API URL of a GitHub other than Signalman's own, like https://github.example.com/api/v3 for a GHES. Needs auth.
-                                    Only GitRepos with a repository on that GitHub are reported to it.
+                                  description: API URL of another GitHub instance, such as https://github.example.com/api/v3 for GitHub Enterprise Server. Requires
+                                    auth. Only repositories on that instance receive reports.
                                   type: string
                                   pattern: ^https?://[-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]+(/[-A-Za-z0-9._~/]*)?$
                                   minLength: 1
                                   maxLength: 2048
                                   x-kubernetes-validations:
                                     - rule: isURL(self) && url(self).getHostname() != ''
-                                      message: not a URL with a host
+                                      message: must be a URL with a host
                                     - rule: "!self.matches('^https?://[^/?#]*@')"
-                                      message: a URL may not have a user name or password in it; use auth
+                                      message: a URL must not contain a username or password; use auth
                                 sshHost:
-                                  description: The host in the GitRepos' SSH addresses, if it is not the host of apiUrl.
+                                  description: Host in the GitRepos' SSH URLs, if it differs from the apiUrl host.
                                   type: string
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   minLength: 1
                                   maxLength: 253
                                 tls:
-                                  description: The private CA to trust for apiUrl.
+                                  description: TLS settings for apiUrl.
                                   type: object
                                   required:
                                     - caSecretRef
                                   properties:
                                     caSecretRef:
-                                      description: The CA certificates (PEM) to trust, in place of the system's.
+                                      description: CA certificates (PEM) to trust instead of the system certificates.
                                       type: object
                                       required:
                                         - namespace
@@ -2446,50 +2434,49 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                             gitea:
-                              description: Reports to the GitRepo's own repository on Gitea. Exactly one of commitStatus, pullRequestComment.
+                              description: Reports to the GitRepo's repository on Gitea. Set exactly one of commitStatus, pullRequestComment.
                               type: object
                               x-kubernetes-validations:
                                 - rule: "[has(self.commitStatus), has(self.pullRequestComment)].filter(it, it).size() == 1"
-                                  message: exactly one of commitStatus, pullRequestComment is needed
+                                  message: exactly one of commitStatus, pullRequestComment is required
                               properties:
                                 commitStatus:
-                                  description: A commit status on the commit that is deployed.
+                                  description: Sets a commit status on the deployed commit.
                                   type: object
                                   properties:
                                     context:
-                                      description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by
-                                        target.name in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                      description: "Name of the status. Can be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                        `fleet/<namespace>/<gitrepo>`, or `fleet/<namespace>@<branch>` for a group, followed by
+                                        target.name in parentheses. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
                                       maxLength: 255
                                     description:
-                                      description: "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the
-                                        default text). Commits that a later commit replaced keep the default text."
+                                      description: Template for the status text, truncated to 140 characters. Can also use status.state and status.description (the
+                                        default text). Replaced commits keep the default text.
                                       type: string
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 1024
                                     group:
-                                      description: repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It
-                                        succeeds when all of them are deployed. Default gitRepo.
+                                      description: "repository combines the namespace's GitRepos that track the same repository and branch into one status, which
+                                        succeeds when all are deployed. Default: gitRepo."
                                       type: string
                                       enum:
                                         - gitRepo
                                         - repository
                                     scope:
-                                      description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
-                                        it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves
-                                        out GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default
-                                        gitRepo.
+                                      description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
+                                        destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all
+                                        apps. Default: gitRepo."
                                       type: string
                                       enum:
                                         - gitRepo
                                         - apps
                                     healthyFor:
-                                      description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
-                                        long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
+                                      description: Soak time, such as 30m or 3d. Makes the status a gate, which succeeds once the commit has been healthy on every
+                                        cluster for this long. A gate's default name is `gate/<namespace>/<gitrepo>`.
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2499,8 +2486,8 @@ spec:
                                             duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                           message: expected 1s to 720h
                                     unreadyGrace:
-                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
-                                        time. Errors and crash loops get no grace. Default 0s: they restart it at once."
+                                      description: "Grace period for a gate. Resources that are not ready for less than this (for example, during autoscaling) pause the
+                                        soak time instead of restarting it. Does not apply to errors or crash loops. Default: 0s."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2510,46 +2497,46 @@ spec:
                                             duration(self)].all(it, it >= duration('0s') && it <= duration('1h'))"
                                           message: expected 0s to 1h
                                     pullRequestHeads:
-                                      description: Also put the final status on the head commits of the pull requests that came in with the commit. Default true.
+                                      description: "Also sets the final status on the head commits of the pull requests included in the rollout. Default: true."
                                       type: boolean
                                     targetUrl:
-                                      description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                        percent-encoded. Default: the board, or else the pull request or the commit."
+                                      description: "HTTP(S) URL that the status links to. The part after the host can be a template; inserted values are
+                                        percent-encoded. Default: the board if available, otherwise the pull request or commit."
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                       minLength: 1
                                       maxLength: 2048
                                       x-kubernetes-validations:
                                         - rule: isURL(self) && url(self).getHostname() != ''
-                                          message: not a URL with a host
+                                          message: must be a URL with a host
                                         - rule: "!self.matches('^https?://[^/?#]*@')"
-                                          message: a URL may not have a user name or password in it
+                                          message: a URL must not contain a username or password
                                 pullRequestComment:
-                                  description: One comment on each pull request that a rollout brings in. The comment is edited as the state changes.
+                                  description: Posts one comment on each pull request in a rollout, and updates it as the state changes.
                                   type: object
                                   properties:
                                     body:
-                                      description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                        are escaped. Default: the verdict, the errors and a table of the rows."
+                                      description: "Markdown template for the comment, shared by all targets. Can use pullRequest and rows; inserted values are escaped.
+                                        Default: the outcome, the errors and a status table."
                                       type: string
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 32768
                                     announceFailures:
-                                      description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                        mentions its author. An edit notifies nobody. That comment is edited when the failure
-                                        ends. Default: false."
+                                      description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
+                                        first comment was posted. (Editing a comment does not notify anyone.) The additional
+                                        comment is updated on recovery. Default: false."
                                       type: boolean
                                     cherryPicks:
-                                      description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
+                                      description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
                                       type: boolean
                                     previews:
-                                      description: "Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."
+                                      description: "Also comments on open pull requests from the branch that a GitRepo tracks. Default: false."
                                       type: boolean
                                     sources:
-                                      description: "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart:
-                                        acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that
-                                        a bundle deploys. Default: none."
+                                      description: "Application repositories on the same host whose pull requests also receive comments, such as cart: acme/cart. Set
+                                        the label source.signalman.dev/cart in fleet.yaml to the full SHA that the bundle
+                                        deploys."
                                       type: object
                                       maxProperties: 100
                                       additionalProperties:
@@ -2558,13 +2545,13 @@ spec:
                                         minLength: 1
                                         maxLength: 255
                                 auth:
-                                  description: The credentials. Required.
+                                  description: Credentials. Required.
                                   type: object
                                   required:
                                     - tokenSecretRef
                                   properties:
                                     tokenSecretRef:
-                                      description: A token with the scopes write:repository, write:issue and read:user. Its user needs write access to the repository.
+                                      description: Token with the write:repository, write:issue and read:user scopes. Its user needs write access to the repository.
                                       type: object
                                       required:
                                         - namespace
@@ -2590,31 +2577,31 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                 apiUrl:
-                                  description: The address of the Gitea, like https://gitea.example.com, with or without /api/v1. Required. Only repositories on
-                                    that host are reported to it.
+                                  description: URL of the Gitea instance, such as https://gitea.example.com, with or without /api/v1. Required. Only repositories on
+                                    that host receive reports.
                                   type: string
                                   pattern: ^https?://[-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]+(/[-A-Za-z0-9._~/]*)?$
                                   minLength: 1
                                   maxLength: 2048
                                   x-kubernetes-validations:
                                     - rule: isURL(self) && url(self).getHostname() != ''
-                                      message: not a URL with a host
+                                      message: must be a URL with a host
                                     - rule: "!self.matches('^https?://[^/?#]*@')"
-                                      message: a URL may not have a user name or password in it; use auth
+                                      message: a URL must not contain a username or password; use auth
                                 sshHost:
-                                  description: The host in the GitRepos' SSH addresses, if it is not the host of apiUrl.
+                                  description: Host in the GitRepos' SSH URLs, if it differs from the apiUrl host.
                                   type: string
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   minLength: 1
                                   maxLength: 253
                                 tls:
-                                  description: The private CA to trust for apiUrl.
+                                  description: TLS settings for apiUrl.
                                   type: object
                                   required:
                                     - caSecretRef
                                   properties:
                                     caSecretRef:
-                                      description: The CA certificates (PEM) to trust, in place of the system's.
+                                      description: CA certificates (PEM) to trust instead of the system certificates.
                                       type: object
                                       required:
                                         - namespace
@@ -2640,50 +2627,49 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                             gitlab:
-                              description: Reports to the GitRepo's own repository on GitLab. Exactly one of commitStatus, pullRequestComment, deployment.
+                              description: Reports to the GitRepo's repository on GitLab. Set exactly one of commitStatus, pullRequestComment, deployment.
                               type: object
                               x-kubernetes-validations:
                                 - rule: "[has(self.commitStatus), has(self.pullRequestComment), has(self.deployment)].filter(it, it).size() == 1"
-                                  message: exactly one of commitStatus, pullRequestComment, deployment is needed
+                                  message: exactly one of commitStatus, pullRequestComment, deployment is required
                               properties:
                                 commitStatus:
-                                  description: A commit status. It is a job in the commit's pipeline, so a failed rollout fails that pipeline.
+                                  description: Sets a commit status. It appears as a job in the commit's pipeline, so a failed rollout fails that pipeline.
                                   type: object
                                   properties:
                                     context:
-                                      description: "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                        fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by
-                                        target.name in brackets. SIGNALMAN_NAME, if set, is added as a prefix."
+                                      description: "Name of the status. Can be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                        `fleet/<namespace>/<gitrepo>`, or `fleet/<namespace>@<branch>` for a group, followed by
+                                        target.name in parentheses. SIGNALMAN_NAME, if set, is added as a prefix."
                                       type: string
                                       pattern: ^[^\\]*[^\\\s][^\\]*$
                                       minLength: 1
                                       maxLength: 255
                                     description:
-                                      description: "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the
-                                        default text). Commits that a later commit replaced keep the default text."
+                                      description: Template for the status text, truncated to 140 characters. Can also use status.state and status.description (the
+                                        default text). Replaced commits keep the default text.
                                       type: string
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 1024
                                     group:
-                                      description: repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It
-                                        succeeds when all of them are deployed. Default gitRepo.
+                                      description: "repository combines the namespace's GitRepos that track the same repository and branch into one status, which
+                                        succeeds when all are deployed. Default: gitRepo."
                                       type: string
                                       enum:
                                         - gitRepo
                                         - repository
                                     scope:
-                                      description: apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives
-                                        it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves
-                                        out GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default
-                                        gitRepo.
+                                      description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
+                                        destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all
+                                        apps. Default: gitRepo."
                                       type: string
                                       enum:
                                         - gitRepo
                                         - apps
                                     healthyFor:
-                                      description: "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this
-                                        long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>."
+                                      description: Soak time, such as 30m or 3d. Makes the status a gate, which succeeds once the commit has been healthy on every
+                                        cluster for this long. A gate's default name is `gate/<namespace>/<gitrepo>`.
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2693,8 +2679,8 @@ spec:
                                             duration(self)].all(it, it >= duration('1s') && it <= duration('720h'))"
                                           message: expected 1s to 720h
                                     unreadyGrace:
-                                      description: "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak
-                                        time. Errors and crash loops get no grace. Default 0s: they restart it at once."
+                                      description: "Grace period for a gate. Resources that are not ready for less than this (for example, during autoscaling) pause the
+                                        soak time instead of restarting it. Does not apply to errors or crash loops. Default: 0s."
                                       type: string
                                       pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                       minLength: 1
@@ -2704,43 +2690,43 @@ spec:
                                             duration(self)].all(it, it >= duration('0s') && it <= duration('1h'))"
                                           message: expected 0s to 1h
                                     targetUrl:
-                                      description: "The URL that the status links to: http or https. The part after the host may be a template; inserted values are
-                                        percent-encoded. Default: the board, or else the pull request or the commit."
+                                      description: "HTTP(S) URL that the status links to. The part after the host can be a template; inserted values are
+                                        percent-encoded. Default: the board if available, otherwise the pull request or commit."
                                       type: string
                                       pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                       minLength: 1
                                       maxLength: 2048
                                       x-kubernetes-validations:
                                         - rule: isURL(self) && url(self).getHostname() != ''
-                                          message: not a URL with a host
+                                          message: must be a URL with a host
                                         - rule: "!self.matches('^https?://[^/?#]*@')"
-                                          message: a URL may not have a user name or password in it
+                                          message: a URL must not contain a username or password
                                 pullRequestComment:
-                                  description: One comment on each pull request that a rollout brings in. The comment is edited as the state changes.
+                                  description: Posts one comment on each pull request in a rollout, and updates it as the state changes.
                                   type: object
                                   properties:
                                     body:
-                                      description: "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values
-                                        are escaped. Default: the verdict, the errors and a table of the rows."
+                                      description: "Markdown template for the comment, shared by all targets. Can use pullRequest and rows; inserted values are escaped.
+                                        Default: the outcome, the errors and a status table."
                                       type: string
                                       pattern: \S
                                       minLength: 1
                                       maxLength: 32768
                                     announceFailures:
-                                      description: "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that
-                                        mentions its author. An edit notifies nobody. That comment is edited when the failure
-                                        ends. Default: false."
+                                      description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
+                                        first comment was posted. (Editing a comment does not notify anyone.) The additional
+                                        comment is updated on recovery. Default: false."
                                       type: boolean
                                     cherryPicks:
-                                      description: "Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."
+                                      description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
                                       type: boolean
                                     previews:
-                                      description: "Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."
+                                      description: "Also comments on open pull requests from the branch that a GitRepo tracks. Default: false."
                                       type: boolean
                                     sources:
-                                      description: "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart:
-                                        acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that
-                                        a bundle deploys. Default: none."
+                                      description: "Application repositories on the same host whose pull requests also receive comments, such as cart: acme/cart. Set
+                                        the label source.signalman.dev/cart in fleet.yaml to the full SHA that the bundle
+                                        deploys."
                                       type: object
                                       maxProperties: 100
                                       additionalProperties:
@@ -2749,25 +2735,25 @@ spec:
                                         minLength: 1
                                         maxLength: 255
                                 deployment:
-                                  description: A deployment for each rollout, in an environment for each GitRepo and stage. It touches no pipeline.
+                                  description: Creates a deployment for each rollout, with one environment per GitRepo and stage. Does not affect pipelines.
                                   type: object
                                   properties:
                                     environment:
-                                      description: "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
-                                        <namespace>.<gitrepo>, followed by a dot and target.name. SIGNALMAN_NAME, if set, is added
-                                        as a prefix."
+                                      description: "Environment name. Can be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default:
+                                        `<namespace>.<gitrepo>`, followed by a dot and target.name. SIGNALMAN_NAME, if set, is
+                                        added as a prefix."
                                       type: string
                                       pattern: ^([-A-Za-z0-9_./ ]|\{\{[^{}]*\}\})+$
                                       minLength: 1
                                       maxLength: 255
                                 auth:
-                                  description: The credentials. Required.
+                                  description: Credentials. Required.
                                   type: object
                                   required:
                                     - tokenSecretRef
                                   properties:
                                     tokenSecretRef:
-                                      description: A token with the scope api. On a protected branch its role must be allowed to merge or push, usually Maintainer.
+                                      description: Token with the api scope. On a protected branch, its role must be allowed to merge or push (usually Maintainer).
                                       type: object
                                       required:
                                         - namespace
@@ -2793,31 +2779,31 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                 apiUrl:
-                                  description: The address of the GitLab, like https://gitlab.com, with or without /api/v4. Required. Only repositories on that host
-                                    are reported to it.
+                                  description: URL of the GitLab instance, such as https://gitlab.com, with or without /api/v4. Required. Only repositories on that
+                                    host receive reports.
                                   type: string
                                   pattern: ^https?://[-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]+(/[-A-Za-z0-9._~/]*)?$
                                   minLength: 1
                                   maxLength: 2048
                                   x-kubernetes-validations:
                                     - rule: isURL(self) && url(self).getHostname() != ''
-                                      message: not a URL with a host
+                                      message: must be a URL with a host
                                     - rule: "!self.matches('^https?://[^/?#]*@')"
-                                      message: a URL may not have a user name or password in it; use auth
+                                      message: a URL must not contain a username or password; use auth
                                 sshHost:
-                                  description: The host in the GitRepos' SSH addresses, if it is not the host of apiUrl.
+                                  description: Host in the GitRepos' SSH URLs, if it differs from the apiUrl host.
                                   type: string
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   minLength: 1
                                   maxLength: 253
                                 tls:
-                                  description: The private CA to trust for apiUrl.
+                                  description: TLS settings for apiUrl.
                                   type: object
                                   required:
                                     - caSecretRef
                                   properties:
                                     caSecretRef:
-                                      description: The CA certificates (PEM) to trust, in place of the system's.
+                                      description: CA certificates (PEM) to trust instead of the system certificates.
                                       type: object
                                       required:
                                         - namespace
@@ -2843,45 +2829,45 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                             webhook:
-                              description: An HTTP request to any receiver.
+                              description: Sends an HTTP request to any receiver.
                               type: object
                               x-kubernetes-validations:
                                 - rule: "!has(self.body) || !has(self.method) || !(self.method in ['GET', 'HEAD'])"
-                                  message: GET and HEAD send no body
+                                  message: GET and HEAD requests have no body
                                   fieldPath: .body
                                 - rule: "!has(self.url) || !has(self.urlSecretRef)"
                                   message: url and urlSecretRef are both set
                                   fieldPath: .urlSecretRef
                                 - rule: "!has(self.url) || !has(self.tls) || !self.url.startsWith('http://')"
-                                  message: http:// does not use tls
+                                  message: tls cannot be used with an http:// URL
                                   fieldPath: .tls
                                 - rule: "!has(self.auth) || !has(self.auth.header) || !has(self.headers) || self.headers.all(it, it.lowerAscii() !=
                                     self.auth.header.name.lowerAscii())"
-                                  message: auth.header sends this header too
+                                  message: auth.header also sets this header
                                   fieldPath: .headers
                                 - rule: "!has(self.auth) || !has(self.auth.body) || !((has(self.method) && self.method in ['GET', 'HEAD']) || (has(self.contentType)
                                     && self.contentType.startsWith('text/plain')))"
-                                  message: auth.body needs a JSON or form body
+                                  message: auth.body requires a JSON or form body
                                   fieldPath: .auth.body
                                 - rule: "!has(self.format) || self.format == 'template' || !has(self.body)"
-                                  message: body is used only with format template
+                                  message: "body is used only with format: template"
                                   fieldPath: .body
                                 - rule: "!has(self.format) || self.format == 'template' || !has(self.contentType)"
-                                  message: contentType is used only with format template
+                                  message: "contentType is used only with format: template"
                                   fieldPath: .contentType
                                 - rule: has(self.remember) == has(self.followUp)
-                                  message: remember and followUp need each other
+                                  message: remember and followUp must be set together
                                   fieldPath: .remember
                                 - rule: "!has(self.remember) || !has(self.method) || !(self.method in ['GET', 'HEAD'])"
-                                  message: GET and HEAD make nothing to follow up
+                                  message: GET and HEAD requests cannot have follow-ups
                                   fieldPath: .remember
                                 - rule: "!has(self.perCommit) || !self.perCommit || (!has(self.followUp) && (!has(self.format) || self.format == 'template'))"
-                                  message: perCommit needs format template, and no followUp
+                                  message: "perCommit requires format: template and cannot be used with followUp"
                                   fieldPath: .perCommit
                               properties:
                                 preset:
-                                  description: The receiver's service. It supplies the body, the events and what else that service needs. `when` narrows it, and
-                                    other written fields win.
+                                  description: Provides the body, events and other settings for a service. `when` is combined with the preset's filter; other fields
+                                    override the preset.
                                   type: string
                                   enum:
                                     - slack
@@ -2895,23 +2881,23 @@ spec:
                                     - issue
                                     - pagerduty
                                 channel:
-                                  description: The channel in which a preset's bot posts. It is a template, and the other templates read its result as `channel`.
+                                  description: Channel that the preset's bot posts to. Can be a template. Available in other templates as `channel`.
                                   type: string
                                   minLength: 1
                                   maxLength: 256
                                 url:
-                                  description: "The receiver's URL: http or https. The part after the host may be a template; inserted values are percent-encoded."
+                                  description: HTTP(S) URL of the receiver. The part after the host can be a template; inserted values are percent-encoded.
                                   type: string
                                   pattern: ^https?://([-A-Za-z0-9._~:@!$&'()*+,;=%\[\]]*([/?#]([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})*)?)$
                                   minLength: 1
                                   maxLength: 2048
                                   x-kubernetes-validations:
                                     - rule: isURL(self) && url(self).getHostname() != ''
-                                      message: not a URL with a host
+                                      message: must be a URL with a host
                                     - rule: "!self.matches('^https?://[^/?#]*@')"
-                                      message: a URL may not have a user name or password in it; use auth
+                                      message: a URL must not contain a username or password; use auth
                                 urlSecretRef:
-                                  description: The receiver's URL from a Secret, instead of url. It cannot be a template.
+                                  description: Receiver URL from a Secret, instead of url. Cannot be a template.
                                   type: object
                                   required:
                                     - namespace
@@ -2937,8 +2923,8 @@ spec:
                                       minLength: 1
                                       maxLength: 253
                                 query:
-                                  description: 'Parameters to set in the URL, also in one from a Secret, like wait: "true". Its other parameters stay. They are no
-                                    templates. Default: none.'
+                                  description: 'Query parameters to set in the URL (including a URL from a Secret), such as wait: "true". Other parameters are
+                                    preserved. Templates are not supported.'
                                   type: object
                                   maxProperties: 10
                                   additionalProperties:
@@ -2947,7 +2933,7 @@ spec:
                                     minLength: 1
                                     maxLength: 100
                                 method:
-                                  description: The request's method. Default POST. GET and HEAD send no body.
+                                  description: "HTTP method. GET and HEAD requests have no body. Default: POST."
                                   type: string
                                   enum:
                                     - POST
@@ -2958,7 +2944,7 @@ spec:
                                     - HEAD
                                     - OPTIONS
                                 headers:
-                                  description: Extra request headers. Values may be templates. For a secret, use auth.
+                                  description: Additional request headers. Values can be templates. For secrets, use auth.
                                   type: object
                                   maxProperties: 20
                                   x-kubernetes-validations:
@@ -2972,17 +2958,16 @@ spec:
                                     pattern: ^([!-~]([ -~]*[!-~])?)?$
                                     maxLength: 256
                                 format:
-                                  description: event sends the documented JSON of the event, cloudevents the same as a CloudEvent (1.0, structured), template sends
-                                    body. Default event.
+                                  description: "event sends the event as JSON. cloudevents sends it as a structured CloudEvent 1.0. template sends the rendered
+                                    body. Default: event."
                                   type: string
                                   enum:
                                     - event
                                     - cloudevents
                                     - template
                                 contentType:
-                                  description: The body's content type for format template. Inserted values are escaped for this type, and a JSON body is checked
-                                    before it is sent. text/plain is sent as text/plain; charset=utf-8, and both spellings are
-                                    accepted. Default application/json.
+                                  description: "Content type for format: template. Inserted values are escaped accordingly, and JSON is validated before sending.
+                                    text/plain is always sent with charset=utf-8. Default: application/json."
                                   type: string
                                   enum:
                                     - application/json
@@ -2990,19 +2975,19 @@ spec:
                                     - text/plain
                                     - text/plain; charset=utf-8
                                 body:
-                                  description: "The request's body for format template: a Handlebars template over the event's data."
+                                  description: "Request body for format: template. A Handlebars template rendered with the event data."
                                   type: string
                                   minLength: 1
                                   maxLength: 32768
                                 auth:
-                                  description: The request's authentication. Exactly one of bearer, basic, header and body.
+                                  description: Request authentication. Set exactly one of bearer, basic, header or body.
                                   type: object
                                   x-kubernetes-validations:
                                     - rule: "[has(self.bearer), has(self.basic), has(self.header), has(self.body)].filter(it, it).size() == 1"
-                                      message: exactly one of bearer, basic, header and body is needed
+                                      message: exactly one of bearer, basic, header and body is required
                                   properties:
                                     bearer:
-                                      description: "Authorization: Bearer, with a token from a Secret."
+                                      description: Bearer authentication with a token from a Secret.
                                       type: object
                                       required:
                                         - secretRef
@@ -3034,14 +3019,14 @@ spec:
                                               minLength: 1
                                               maxLength: 253
                                     basic:
-                                      description: "Authorization: Basic, with a user name and password from a Secret."
+                                      description: Basic authentication with a username and password from a Secret.
                                       type: object
                                       required:
                                         - usernameSecretRef
                                         - passwordSecretRef
                                       properties:
                                         usernameSecretRef:
-                                          description: The user name.
+                                          description: The username.
                                           type: object
                                           required:
                                             - namespace
@@ -3100,7 +3085,7 @@ spec:
                                         - secretRef
                                       properties:
                                         name:
-                                          description: Name of the header, such as X-Api-Key, or Authorization for a custom scheme.
+                                          description: Header name, such as X-Api-Key, or Authorization for a custom scheme.
                                           type: string
                                           pattern: ^[-A-Za-z0-9!#$%&'*+.^_`|~]+$
                                           minLength: 1
@@ -3111,7 +3096,7 @@ spec:
                                                 ding|upgrade|content-type)$)')"
                                               message: this header is set by Signalman or its HTTP client
                                         secretRef:
-                                          description: The header's whole value.
+                                          description: The full header value.
                                           type: object
                                           required:
                                             - namespace
@@ -3137,19 +3122,19 @@ spec:
                                               minLength: 1
                                               maxLength: 253
                                     body:
-                                      description: A field whose value comes from a Secret. It is added at the top level of a JSON or form body.
+                                      description: A top-level field added to a JSON or form body, with its value from a Secret.
                                       type: object
                                       required:
                                         - secretRef
                                       properties:
                                         field:
-                                          description: Name of the field, such as routing_key. Leave it out of the template. Required, unless the preset supplies it.
+                                          description: Field name, such as routing_key. Omit the field from the template. Required unless the preset provides it.
                                           type: string
                                           pattern: ^[-_a-zA-Z0-9]+$
                                           minLength: 1
                                           maxLength: 64
                                         secretRef:
-                                          description: The field's value.
+                                          description: The field value.
                                           type: object
                                           required:
                                             - namespace
@@ -3175,13 +3160,13 @@ spec:
                                               minLength: 1
                                               maxLength: 253
                                 signing:
-                                  description: Signs requests according to Standard Webhooks 1.0, in the header webhook-signature.
+                                  description: Signs requests according to Standard Webhooks 1.0, in the webhook-signature header.
                                   type: object
                                   required:
                                     - secretRef
                                   properties:
                                     secretRef:
-                                      description: "The secret: whsec_ and the base64 of 24 to 64 random bytes."
+                                      description: "Signing secret: whsec_ followed by 24 to 64 random bytes in base64."
                                       type: object
                                       required:
                                         - namespace
@@ -3207,7 +3192,7 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                     previousSecretRef:
-                                      description: The previous secret, during a rotation. Requests are then signed with both secrets.
+                                      description: Previous secret, for rotation. Requests are signed with both secrets.
                                       type: object
                                       required:
                                         - namespace
@@ -3233,14 +3218,14 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                 tls:
-                                  description: The private CA to trust for the receiver, and the client certificate.
+                                  description: TLS settings for the receiver.
                                   type: object
                                   x-kubernetes-validations:
                                     - rule: has(self.caSecretRef) || has(self.clientCertSecretRef)
-                                      message: caSecretRef or clientCertSecretRef is needed
+                                      message: caSecretRef or clientCertSecretRef is required
                                   properties:
                                     caSecretRef:
-                                      description: The CA certificates (PEM) to trust, in place of the system's.
+                                      description: CA certificates (PEM) to trust instead of the system certificates.
                                       type: object
                                       required:
                                         - namespace
@@ -3266,7 +3251,7 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                     clientCertSecretRef:
-                                      description: A Secret of type kubernetes.io/tls with the client certificate (tls.crt) and its key (tls.key).
+                                      description: A kubernetes.io/tls Secret with the client certificate (tls.crt) and key (tls.key).
                                       type: object
                                       required:
                                         - namespace
@@ -3285,44 +3270,45 @@ spec:
                                           minLength: 1
                                           maxLength: 253
                                 deliveredWhen:
-                                  description: "A CEL expression over `answer`, the body of the receiver's response as JSON or else as text. A message counts as
-                                    delivered if the status is 2xx and the expression is true. Default: 2xx is enough."
+                                  description: CEL expression evaluated against `answer`, the response body (parsed as JSON if possible). If set, delivery succeeds
+                                    only when the status is 2xx and the expression is true.
                                   type: string
                                   minLength: 1
                                   maxLength: 1024
                                 remember:
-                                  description: "Values to keep from the answer to the first request, by name: CEL expressions over `answer`, each giving a string or
-                                    a whole number. followUp reads them as remembered.NAME."
+                                  description: Named values to save from the response to the first request. Each is a CEL expression on `answer` that returns a
+                                    string or integer. Available in followUp as remembered.NAME.
                                   type: object
                                   maxProperties: 5
                                   x-kubernetes-validations:
                                     - rule: size(self) > 0 && self.all(name, name.size() <= 32 && name.matches('^[a-z][a-zA-Z0-9]*$'))
-                                      message: at least one value is needed, each with a name of letters and digits that begins with a small letter
+                                      message: at least one value is required; names must be alphanumeric and start with a lowercase letter
                                   additionalProperties:
                                     type: string
                                     minLength: 1
                                     maxLength: 1024
                                 followUp:
-                                  description: "The requests for later messages, which continue what the first request made: an edit, a reply. Needs remember."
+                                  description: Requests for later messages, for example to edit or reply to the first message. Requires remember.
                                   type: object
                                   required:
                                     - requests
                                   properties:
                                     per:
-                                      description: "commit: later messages of the same commit follow up. failure: only a failure makes the first request, and all
-                                        messages until its end follow up. Default commit."
+                                      description: "With commit, later messages about the same commit are sent as follow-ups. With failure, only a failure sends the
+                                        first request, and later messages are sent as follow-ups until the failure is resolved.
+                                        Default: commit."
                                       type: string
                                       enum:
                                         - commit
                                         - failure
                                     lostWhen:
-                                      description: "A CEL expression over `status` and `answer` of a refused follow-up. If it is true, the first request is sent again.
-                                        Default: status in [301, 404, 410]."
+                                      description: "CEL expression evaluated against `status` and `answer` when a follow-up is rejected. If it is true, the first
+                                        request is resent. Default: status in [301, 404, 410]."
                                       type: string
                                       minLength: 1
                                       maxLength: 1024
                                     requests:
-                                      description: Sent in this order, to the webhook's host and with its headers and credentials. If one fails, all are repeated.
+                                      description: Requests sent in order to the webhook's host, with its headers and credentials. If one fails, all are retried.
                                       type: array
                                       minItems: 1
                                       maxItems: 3
@@ -3330,16 +3316,16 @@ spec:
                                         type: object
                                         x-kubernetes-validations:
                                           - rule: "!has(self.body) || !has(self.method) || !(self.method in ['GET', 'HEAD'])"
-                                            message: GET and HEAD send no body
+                                            message: GET and HEAD requests have no body
                                             fieldPath: .body
                                         properties:
                                           when:
-                                            description: "A CEL expression over the event's data. The request is sent only if it is true. Default: always."
+                                            description: CEL expression evaluated against the event data. If set, the request is sent only when it is true.
                                             type: string
                                             minLength: 1
                                             maxLength: 1024
                                           method:
-                                            description: "The request's method. Default: the webhook's."
+                                            description: "HTTP method. Default: the webhook's method."
                                             type: string
                                             enum:
                                               - POST
@@ -3350,24 +3336,23 @@ spec:
                                               - HEAD
                                               - OPTIONS
                                           path:
-                                            description: "A template. With a leading / it replaces the path and query of the webhook's URL; without, it is appended to that
-                                              path. Default: the webhook's URL."
+                                            description: "Path template. With a leading /, it replaces the path and query of the webhook URL; otherwise it is appended to the
+                                              path. Default: the webhook URL."
                                             type: string
                                             pattern: ^([-A-Za-z0-9._~:/?#@!$&'()*+,;=%\[\]]|\{\{[^{}]*\}\})+$
                                             minLength: 1
                                             maxLength: 2048
                                             x-kubernetes-validations:
                                               - rule: "!self.matches('^([a-zA-Z]+:)?//')"
-                                                message: a follow-up goes to the webhook's host; write only the path
+                                                message: a follow-up is sent to the webhook's host; specify only the path
                                           body:
-                                            description: "A template of the webhook's contentType. Default: the body that the first request would have for this message."
+                                            description: "Body template, in the webhook's contentType. Default: the webhook's body, rendered for this message."
                                             type: string
                                             minLength: 1
                                             maxLength: 32768
                                 mentions:
-                                  description: "Maps a login on the git host, in upper or lower case, to that person's id in the chat, like ada: U0123456789.
-                                    Templates read the authors of a message's pull requests and pushed commits as mentions.
-                                    Default: none."
+                                  description: "Maps git host usernames (case-insensitive) to chat user IDs, such as ada: U0123456789. Matching authors of pull
+                                    requests and pushed commits are available in templates as mentions."
                                   type: object
                                   maxProperties: 500
                                   additionalProperties:
@@ -3376,18 +3361,19 @@ spec:
                                     minLength: 1
                                     maxLength: 128
                                 mentionGroup:
-                                  description: "The group that each failure mentions, such as whoever is on call: the id of a Slack user group or a Discord role, or
-                                    the name of a Mattermost group. Templates read it as mentionGroup. Default: none."
+                                  description: "Group to mention on failures, such as the on-call team: a Slack user group ID, Discord role ID or Mattermost group
+                                    name. Available in templates as mentionGroup."
                                   type: string
                                   pattern: ^[A-Za-z0-9][A-Za-z0-9_.@+-]*$
                                   minLength: 1
                                   maxLength: 128
                                 perCommit:
-                                  description: true sends one request for each commit whose status changes, also a replaced or rolled-back one. Templates read that
-                                    commit as `commit`, and body reads status.state and status.description. Default false.
+                                  description: "Sends one request per commit whose status changes, including replaced and rolled-back commits. Templates receive
+                                    that commit as `commit`; body can also use status.state and status.description. Default:
+                                    false."
                                   type: boolean
                                 timeout:
-                                  description: How long one request may take. Default 10s.
+                                  description: "Request timeout. Default: 10s."
                                   type: string
                                   pattern: ^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$
                                   minLength: 1
@@ -3397,11 +3383,11 @@ spec:
                                         duration(self)].all(it, it >= duration('1s') && it <= duration('30s'))"
                                       message: expected 1s to 30s
                             history:
-                              description: Keeps what each GitRepo runs on each stage, and its last rollouts, in a RolloutHistory. It has no fields, and takes
-                                none of events, when, unchanged and order.
+                              description: Records the current deployment and recent rollouts of each GitRepo and stage in a RolloutHistory. Has no fields.
+                                Cannot be combined with events, when, unchanged or order.
                               type: object
                             "on":
-                              description: The former name of events. Write events.
+                              description: Former name of events. Use events instead.
                               type: array
                               minItems: 1
                               maxItems: 27
@@ -3437,7 +3423,7 @@ spec:
                                   - AppRecovered
                                   - AppRemoved
                             "true":
-                              description: The former name of events. Write events.
+                              description: Former name of events. Use events instead.
                               type: array
                               minItems: 1
                               maxItems: 27
@@ -3477,12 +3463,12 @@ spec:
               type: object
               properties:
                 observedGeneration:
-                  description: The generation of the spec that this status describes.
+                  description: Spec generation that this status describes.
                   type: integer
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                 conditions:
-                  description: Ready and Delivering.
+                  description: The Ready and Delivering conditions.
                   type: array
                   maxItems: 100
                   x-kubernetes-list-type: map
@@ -3498,34 +3484,35 @@ spec:
                       - lastTransitionTime
                     properties:
                       type:
-                        description: "Ready: the Notification can be used. Delivering: its messages arrive."
+                        description: "Ready: the Notification is valid. Delivering: its messages are being delivered."
                         type: string
                         maxLength: 316
                       status:
+                        description: Status of the condition.
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
                       reason:
-                        description: "One word: Valid, or the code of the first problem (docs/reference/troubleshooting.md)."
+                        description: Valid, or the reason code of the first problem (docs/reference/troubleshooting.md).
                         type: string
                         maxLength: 1024
                       message:
-                        description: What is wrong, what is allowed, and what to do.
+                        description: Human-readable details, including the fix.
                         type: string
                         maxLength: 32768
                       lastTransitionTime:
-                        description: When status last changed.
+                        description: Time of the last status change.
                         type: string
                         format: date-time
                       observedGeneration:
-                        description: The generation of the spec that this condition describes.
+                        description: Spec generation that this condition describes.
                         type: integer
                         minimum: -9007199254740991
                         maximum: 9007199254740991
                 streams:
-                  description: The number of streams, and their state.
+                  description: Stream counts.
                   type: object
                   required:
                     - total
@@ -3533,25 +3520,25 @@ spec:
                     - failing
                   properties:
                     total:
-                      description: "The number of streams: one for each destination, target and GitRepo."
+                      description: "Total streams: one per destination, target and GitRepo."
                       type: integer
                       minimum: 0
                       maximum: 9007199254740991
                     pending:
-                      description: Streams with messages still to send.
+                      description: Streams with pending messages.
                       type: integer
                       minimum: 0
                       maximum: 9007199254740991
                     failing:
-                      description: Streams that cannot send their messages.
+                      description: Streams whose delivery is failing.
                       type: integer
                       minimum: 0
                       maximum: 9007199254740991
                 lastSentTime:
-                  description: When the last message was sent, RFC 3339; absent if none was sent.
+                  description: Time of the last delivery (RFC 3339), if any.
                   type: string
                 lastError:
-                  description: The error of one failing stream; "" if no stream fails.
+                  description: Error of one failing stream, or "".
                   type: string
                   maxLength: 32768
                 lastValid:
@@ -3563,10 +3550,10 @@ spec:
                     - spec
                   properties:
                     uid:
-                      description: The uid of the object that the spec belongs to.
+                      description: UID of the object.
                       type: string
                     generation:
-                      description: The generation of that spec.
+                      description: Generation of the spec.
                       type: integer
                       minimum: -9007199254740991
                       maximum: 9007199254740991
@@ -3574,8 +3561,7 @@ spec:
                       description: The spec as JSON; "" if it is larger than 256 KiB.
                       type: string
                 shards:
-                  description: If GitRepos are sharded, the status of each shard by name ("" for the default shard). The other fields cover all
-                    shards.
+                  description: Status of each shard, by name ("" for the default shard), if GitRepos are sharded. The other fields cover all shards.
                   type: object
                   additionalProperties:
                     type: object
@@ -3595,33 +3581,33 @@ spec:
                           - failing
                         properties:
                           total:
-                            description: "The number of streams: one for each destination, target and GitRepo."
+                            description: "Total streams: one per destination, target and GitRepo."
                             type: integer
                             minimum: 0
                             maximum: 9007199254740991
                           pending:
-                            description: Streams with messages still to send.
+                            description: Streams with pending messages.
                             type: integer
                             minimum: 0
                             maximum: 9007199254740991
                           failing:
-                            description: Streams that cannot send their messages.
+                            description: Streams whose delivery is failing.
                             type: integer
                             minimum: 0
                             maximum: 9007199254740991
                       lastSentTime:
-                        description: When the shard last sent a message, RFC 3339; "" if it sent none.
+                        description: Time of the shard's last delivery (RFC 3339); "" if there was none.
                         type: string
                       lastError:
-                        description: The error of one failing stream; "" if no stream fails.
+                        description: Error of one failing stream, or "".
                         type: string
                         maxLength: 32768
                       reason:
-                        description: A code for why messages do not arrive; "" if all arrive.
+                        description: Reason code of the delivery failure; "" if all messages are delivered.
                         type: string
                         maxLength: 1024
                       message:
-                        description: The reason as a sentence.
+                        description: Human-readable details of the delivery failure.
                         type: string
                         maxLength: 32768
       subresources:

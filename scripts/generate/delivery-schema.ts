@@ -10,26 +10,26 @@ export const deliverySpecSchema = z
     notification: z
       .strictObject({
         kind: z.enum(["Notification", "ClusterNotification"]),
-        namespace: name('"" for a ClusterNotification.'),
+        namespace: name('Namespace of the Notification; "" for a ClusterNotification.'),
         name: name("metadata.name."),
       })
       .describe("The Notification that defines the destination."),
     destination: name("spec.destinations[].name of the Notification."),
     shard: name('The shard that writes this Delivery; "" for the GitRepos without the label fleet.cattle.io/shard-ref.'),
-    part: count("The number of this part. A part holds at most 80 KiB; more streams go into another part."),
-    pending: count("Streams with messages still to send."),
-    failing: count("Streams that cannot send their messages."),
+    part: count("Index of this part. A part holds at most 80 KiB; additional streams are stored in another part."),
+    pending: count("Streams with pending messages."),
+    failing: count("Streams whose delivery is failing."),
     // Absent in what an earlier version stores, which may run beside this one while it is replaced.
-    abandoned: count("Messages of these streams that were given up: retried for 72 h, or dropped from a full queue.").optional(),
+    abandoned: count(
+      "Number of messages that were abandoned after 72 hours of retries, or dropped from a full queue.",
+    ).optional(),
     streamCount: count("Streams in this part."),
-    lastSentTime: z.string().max(40).describe('When the last message was sent, ISO 8601; "" if none was sent.'),
-    lastError: z.string().max(32_768).describe('The error of one failing stream; "" if no stream fails.'),
+    lastSentTime: z.string().max(40).describe('Time of the last delivery (ISO 8601); "" if there was none.'),
+    lastError: z.string().max(32_768).describe('Error of one failing stream, or "".'),
     streams: z
       .array(z.string().max(262_144))
       .max(1_000)
-      .describe(
-        "One JSON string for each stream: what its receiver is known to have seen, what it may have seen, and what is still to be sent.",
-      ),
+      .describe("One JSON string per stream, with its confirmed, unconfirmed and pending messages."),
   })
   .describe("Identifies the streams stored here. Deleting a Delivery resets them; earlier events are not reported again.");
 

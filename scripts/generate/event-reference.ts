@@ -36,25 +36,25 @@ export function eventReference(): string {
 const introduction = `<!-- Made by \`npm run generate\` from src/core/event-schema/event-data.ts. Do not edit. -->
 # Events
 
-These fields are \`data\` in the body of \`format: event\` and \`format: cloudevents\`. Templates use the same names
-(\`{{gitRepo.name}}\`, \`{{rollout.clusters.ready}}\`). Consumers should ignore unknown fields, because more may be added.`;
+These fields appear under \`data\` in the body of \`format: event\` and \`format: cloudevents\`. Templates use the same names
+(\`{{gitRepo.name}}\`, \`{{rollout.clusters.ready}}\`). Ignore unknown fields, because more may be added.`;
 
 const aroundText = `## Other template fields
 
-Templates can also use these fields. In \`format: event\`, \`timestamp\`, \`stream\` and \`sequence\` are next to \`data\`.`;
+Templates can also use these fields. In \`format: event\`, \`timestamp\`, \`stream\` and \`sequence\` are top-level fields.`;
 
-const statusText = `## In the description of a commit status
+const statusText = `## Commit status template fields
 
-\`commitStatus.description\` can use all the fields above, and these:`;
+\`commitStatus.description\` can use all the fields above, plus:`;
 
-const commentText = `## In a pull request's comment
+const commentText = `## Pull request comment template fields
 
-\`pullRequestComment.body\` has only the fields below, because a comment shows the latest state of all GitRepos and targets.`;
+\`pullRequestComment.body\` can use only these fields, because a comment shows the latest state of all GitRepos and targets.`;
 
 const examplesText = `## Example
 
-This is a failure, as \`format: event\` sends it. \`signalman render FILE --event EVENT\` prints a sample of any other event.`;
+This example shows a failure in \`format: event\`. \`signalman render FILE --event EVENT\` prints a sample of any other event.`;
 
 function table(rows: readonly (readonly string[])[]): string {
-  return ["| field | | |", "|---|---|---|", ...rows.map(tableRow)].join("\n");
+  return ["| Field | Type | Description |", "|---|---|---|", ...rows.map(tableRow)].join("\n");
 }

@@ -17,7 +17,7 @@ export function fieldRows(schema: z.ZodType, path: string): string[][] {
     return isOfObjects ? [row, ...fieldRows(item, `${path}[]`)] : [row];
   }
   if (inner instanceof z.ZodRecord) return [[`\`${path}\``, "map of strings", schema.description ?? ""]];
-  const type = inner instanceof z.ZodEnum ? inner.options.map((it) => `\`${it}\``).join(", ") : scalarType(inner);
+  const type = inner instanceof z.ZodEnum ? inner.options.map((it) => `\`${it || '""'}\``).join(", ") : scalarType(inner);
   return [[`\`${path}\``, type, schema.description ?? inner.description ?? ""]];
 }
 
@@ -27,5 +27,5 @@ function unwrapped(schema: z.ZodType): z.ZodType {
 
 function scalarType(schema: z.ZodType): string {
   if (schema instanceof z.ZodNumber) return "integer";
-  return schema instanceof z.ZodBoolean ? "true or false" : "string";
+  return schema instanceof z.ZodBoolean ? "boolean" : "string";
 }

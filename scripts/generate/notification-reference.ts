@@ -20,11 +20,11 @@ ${table(withoutRepeats(own))}
 
 ## ClusterNotification
 
-${clusterNotification.description} It has the same fields, and these:
+${clusterNotification.description} A ClusterNotification has the same fields as a Notification, with these differences:
 
 ${table(clusterOnly)}
 
-## status
+## Status
 
 ${table(rowsOf(notification.status ?? {}, "status"))}
 `;
@@ -33,14 +33,14 @@ ${table(rowsOf(notification.status ?? {}, "status"))}
 const introduction = `<!-- Made by \`npm run generate\` from the schema in src/core/notification. Do not edit. -->
 # Notification and ClusterNotification
 
-Group \`signalman.dev\`, version \`v1alpha1\`. [Configuration](configuration.md) explains how the fields work together.
+Group \`signalman.dev\`, version \`v1alpha1\`. See [Configuration](configuration.md) for how the fields work together.
 
-Fields in bold are required. A reference to a Secret has the Secret's \`name\` and, where the table shows it, a \`key\` in that
-Secret. In a ClusterNotification it also needs the Secret's \`namespace\`.
+Fields in bold are required. A Secret reference has a \`name\` and, where shown, a \`key\`. In a ClusterNotification, it also
+requires a \`namespace\`.
 `;
 
 function table(rows: readonly FieldRow[]): string {
-  return ["| field | type | |", "|---|---|---|", ...rows.map(tableRow)].join("\n");
+  return ["| Field | Type | Description |", "|---|---|---|", ...rows.map(tableRow)].join("\n");
 }
 
 /** One row a field, parents before their children; the fields that are needed are bold. */
@@ -61,10 +61,9 @@ function rowsOf(schema: StructuralSchema, path: string): readonly FieldRow[] {
 }
 
 /** Its values would repeat the paths of the table above it. */
-const overridableType =
-  "list of fields of `webhook` or of a git host's type, such as `webhook.body` or `github.commitStatus.context`";
+const overridableType = "list of field paths, such as `webhook.body` or `github.commitStatus.context`";
 
-const sameFields = "The same fields as in `spec`.";
+const sameFields = "Same fields as in `spec`.";
 
 /** A target's `destinations` and `timing` have the same fields as those of the spec, so they are listed only once. */
 function isDescribedAbove(path: string): boolean {
@@ -84,11 +83,13 @@ function typeOf(schema: StructuralSchema): string {
     case "array":
       return `list of ${listed(schema.items ?? {})}${bounds(schema, "Items")}`;
     case "object":
-      return schema.additionalProperties === undefined ? "object" : "map of strings";
+      return schema.additionalProperties === undefined
+        ? "object"
+        : `map of ${listed(schema.additionalProperties as StructuralSchema)}`;
     case "string":
       return isDuration(schema) ? "duration" : "string";
     case "boolean":
-      return "`true`, `false`";
+      return "boolean";
     default:
       return schema.type ?? (schema["x-kubernetes-int-or-string"] === true ? "integer or string" : "");
   }

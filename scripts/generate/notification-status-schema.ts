@@ -2,51 +2,48 @@ import { z } from "zod";
 import type { NotificationStatus } from "../../src/kubernetes/notification-status.ts";
 
 const condition = z.strictObject({
-  type: z.string().max(316).describe("Ready: the Notification can be used. Delivering: its messages arrive."),
-  status: z.enum(["True", "False", "Unknown"]),
-  reason: z
-    .string()
-    .max(1_024)
-    .describe("One word: Valid, or the code of the first problem (docs/reference/troubleshooting.md)."),
-  message: z.string().max(32_768).describe("What is wrong, what is allowed, and what to do."),
-  lastTransitionTime: z.string().meta({ format: "date-time" }).describe("When status last changed."),
-  observedGeneration: z.number().int().optional().describe("The generation of the spec that this condition describes."),
+  type: z.string().max(316).describe("Ready: the Notification is valid. Delivering: its messages are being delivered."),
+  status: z.enum(["True", "False", "Unknown"]).describe("Status of the condition."),
+  reason: z.string().max(1_024).describe("Valid, or the reason code of the first problem (docs/reference/troubleshooting.md)."),
+  message: z.string().max(32_768).describe("Human-readable details, including the fix."),
+  lastTransitionTime: z.string().meta({ format: "date-time" }).describe("Time of the last status change."),
+  observedGeneration: z.number().int().optional().describe("Spec generation that this condition describes."),
 });
 
 const count = (what: string) => z.number().int().min(0).describe(what);
 
 const streams = z.strictObject({
-  total: count("The number of streams: one for each destination, target and GitRepo."),
-  pending: count("Streams with messages still to send."),
-  failing: count("Streams that cannot send their messages."),
+  total: count("Total streams: one per destination, target and GitRepo."),
+  pending: count("Streams with pending messages."),
+  failing: count("Streams whose delivery is failing."),
 });
 
-const lastError = z.string().max(32_768).describe('The error of one failing stream; "" if no stream fails.');
+const lastError = z.string().max(32_768).describe('Error of one failing stream, or "".');
 
 const shard = z.strictObject({
   streams: streams.describe("The shard's stream counts."),
-  lastSentTime: z.string().describe('When the shard last sent a message, RFC 3339; "" if it sent none.'),
+  lastSentTime: z.string().describe('Time of the shard\'s last delivery (RFC 3339); "" if there was none.'),
   lastError,
-  reason: z.string().max(1_024).describe('A code for why messages do not arrive; "" if all arrive.'),
-  message: z.string().max(32_768).describe("The reason as a sentence."),
+  reason: z.string().max(1_024).describe('Reason code of the delivery failure; "" if all messages are delivered.'),
+  message: z.string().max(32_768).describe("Human-readable details of the delivery failure."),
 });
 
 /** The status that Signalman writes into a Notification. */
 export const notificationStatusSchema = z.strictObject({
-  observedGeneration: z.number().int().optional().describe("The generation of the spec that this status describes."),
+  observedGeneration: z.number().int().optional().describe("Spec generation that this status describes."),
   conditions: z
     .array(condition)
     .max(100)
     .optional()
     .meta({ "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["type"] })
-    .describe("Ready and Delivering."),
-  streams: streams.optional().describe("The number of streams, and their state."),
-  lastSentTime: z.string().optional().describe("When the last message was sent, RFC 3339; absent if none was sent."),
+    .describe("The Ready and Delivering conditions."),
+  streams: streams.optional().describe("Stream counts."),
+  lastSentTime: z.string().optional().describe("Time of the last delivery (RFC 3339), if any."),
   lastError: lastError.optional(),
   lastValid: z
     .strictObject({
-      uid: z.string().describe("The uid of the object that the spec belongs to."),
-      generation: z.number().int().describe("The generation of that spec."),
+      uid: z.string().describe("UID of the object."),
+      generation: z.number().int().describe("Generation of the spec."),
       spec: z.string().describe('The spec as JSON; "" if it is larger than 256 KiB.'),
     })
     .optional()
@@ -55,7 +52,7 @@ export const notificationStatusSchema = z.strictObject({
     .record(z.string().max(63), shard)
     .optional()
     .describe(
-      'If GitRepos are sharded, the status of each shard by name ("" for the default shard). The other fields cover all shards.',
+      'Status of each shard, by name ("" for the default shard), if GitRepos are sharded. The other fields cover all shards.',
     ),
 });
 

@@ -36,7 +36,7 @@ function withAlias(owner: StructuralSchema): StructuralSchema {
   const events = item?.properties?.["events"];
   if (destinations === undefined || item === undefined || events === undefined)
     throw new Error("destinations[].events is not there");
-  const alias = { ...events, description: "The former name of events. Write events." };
+  const alias = { ...events, description: "Former name of events. Use events instead." };
   const aliases = Object.fromEntries(formerEventsNames.map((name) => [name, alias]));
   const items = { ...item, properties: { ...item.properties, ...aliases } };
   return { ...owner, properties: { ...owner.properties, destinations: { ...destinations, items } } };
@@ -49,7 +49,7 @@ const notification: CustomResource = {
   plural: "notifications",
   singular: "notification",
   isNamespaced: true,
-  description: "Defines which events of the GitRepos in its namespace are sent to which destinations.",
+  description: "Defines which GitRepo events in its namespace are sent to which destinations.",
   spec: withFormerEvents(notificationSpecSchema),
   status,
   columns: notificationColumns,
@@ -61,7 +61,7 @@ const clusterNotification: CustomResource = {
   singular: "clusternotification",
   isNamespaced: false,
   description:
-    "Defines which GitRepo events are sent to which destinations, for all namespaces. A Notification overrides it for the GitRepos that it selects, if it has the same name or names it in spec.overrides.",
+    "Defines which GitRepo events in all namespaces are sent to which destinations. A Notification can override it for selected GitRepos by using the same name or by referencing it in spec.overrides.",
   spec: withFormerEvents(clusterNotificationSpecSchema),
   status,
   columns: notificationColumns,
@@ -94,7 +94,7 @@ const rolloutHistory: CustomResource = {
   plural: "rollouthistories",
   singular: "rollouthistory",
   isNamespaced: true,
-  description: "What one GitRepo runs on one target, and its last rollouts. Only Signalman writes it.",
+  description: "The current deployment and recent rollouts of one GitRepo on one target. Only Signalman writes it.",
   spec: structuralSchema(rolloutHistorySpecSchema),
   status: null,
   columns: [

@@ -41,7 +41,7 @@ interface Fields {
 function sameFieldsNote({ texts: own }: Fields, { path: earlierPath, texts: earlier }: Fields): string | null {
   if (own.size < sharedFieldsMin || [...own].some(([name, text]) => earlier.get(name) !== text)) return null;
   const lacking = [...earlier.keys()].filter((it) => !own.has(it)).map((it) => `\`${it}\``);
-  return `It has the fields of \`${earlierPath}\`${lacking.length === 0 ? "" : `, except ${lacking.join(", ")}`}.`;
+  return `Same fields as \`${earlierPath}\`${lacking.length === 0 ? "" : `, except ${lacking.join(", ")}`}.`;
 }
 
 function fieldsOf(rows: readonly FieldRow[], path: string): Fields {

@@ -38,7 +38,7 @@ test("if two GitRepos of one repository have the same context, the first by name
     [
       [
         "shop",
-        "Destination "status" is not sent for GitRepo fleet-default/shop: Notification fleet-default/deployments, destination "status" writes the commit status "deploy" already for GitRepo fleet-default/pay of the same repository. Put gitRepo.name into the context, or select other GitRepos.",
+        "Destination "status" is skipped for GitRepo fleet-default/shop: Notification fleet-default/deployments, destination "status" already writes the commit status "deploy" for GitRepo fleet-default/pay of the same repository. Add gitRepo.name to the context, or select other GitRepos.",
       ],
       [
         "pay",

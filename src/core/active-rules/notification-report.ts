@@ -132,7 +132,7 @@ function failingOf(state: CoreState, { failing, news, foreseen }: Failing): Noti
   const refused = failing.find((it) => isPending(it) && it.front.failures > 0 && it.lastError !== "");
   const waiting = failing.find((it) => it.stuck !== undefined);
   if (refused === undefined && waiting?.stuck !== undefined) {
-    const message = `The report of destination "${waiting.identity.destination}" about ${subjectOf(state, waiting)} is stuck: ${waiting.stuck.reason}`;
+    const message = `The report to destination "${waiting.identity.destination}" for ${subjectOf(state, waiting)} is stuck: ${waiting.stuck.reason}`;
     return { code: "HeldBack", message };
   }
   const retrying = refused ?? failing[0];

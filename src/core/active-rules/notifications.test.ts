@@ -34,8 +34,8 @@ function warnings({ isThere }: { isThere: boolean }) {
 
 test("an abandoned message causes a warning on its Notification, unless that is gone", () => {
   expect(warnings({ isThere: true })).toEqual([
-    `n Abandoned Destination "${destination}" did not accept a message for 72 h, so the message was given up: 503`,
-    `n Abandoned The queue of destination "${destination}" is full, so the oldest messages were given up`,
+    `n Abandoned Destination "${destination}" did not accept a message for 72 h, so the message was dropped: 503`,
+    `n Abandoned The queue of destination "${destination}" is full, so the oldest messages were dropped`,
   ]);
   expect(warnings({ isThere: false })).toEqual([]);
 });

@@ -115,8 +115,8 @@ export function warnOfOtherWriters(state: CoreState, effects: readonly CoreEffec
     const stream = state.delivery.streams.get(effect.note.stream);
     if (known === undefined || stream === undefined) return [];
     const message =
-      `Something else also writes the status "${context}" of ${subjectOf(state, stream)}: it replaced ours on commit ${shortSha(sha)}. ` +
-      `If two installations of Signalman follow this repository, give each its own SIGNALMAN_NAME (the chart's value "name").`;
+      `Another client also writes the status "${context}" for ${subjectOf(state, stream)}: it overwrote the status from Signalman on commit ${shortSha(sha)}. ` +
+      `If two installations of Signalman report to this repository, set a different SIGNALMAN_NAME for each (chart value "name").`;
     return [{ kind: "warn", warning: { notification: known.identity, uid: known.uid, code: "OtherWriter", message } }];
   });
 }
@@ -128,7 +128,7 @@ export function warnOfOtherWriters(state: CoreState, effects: readonly CoreEffec
 function lostBy({ delivery }: CoreState, note: Note): { notification: NotificationIdentity; message: string } | null {
   if (note.kind === "abandoned") {
     const { destination } = note.rule;
-    const message = `Destination "${destination}" did not accept a message for ${limits.giveUpMs / 3_600_000} h, so the message was given up: ${note.reason}`;
+    const message = `Destination "${destination}" did not accept a message for ${limits.giveUpMs / 3_600_000} h, so the message was dropped: ${note.reason}`;
     return { notification: authorOf(note.rule), message };
   }
   const stream = note.kind === "fellOff" ? delivery.streams.get(note.stream) : undefined;
@@ -136,7 +136,7 @@ function lostBy({ delivery }: CoreState, note: Note): { notification: Notificati
   const { notification, destination } = stream.identity;
   return {
     notification: stream.rule === null ? notification : authorOf(stream.rule),
-    message: `The queue of destination "${destination}" is full, so the oldest messages were given up`,
+    message: `The queue of destination "${destination}" is full, so the oldest messages were dropped`,
   };
 }
 

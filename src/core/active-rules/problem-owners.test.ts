@@ -53,12 +53,12 @@ const delivered = { kind: "delivered" } as const;
 test("a tenant reads on its override that it has no grant, with the chart's value", () => {
   const core = play(delivered, notify("", status), notify("team-a", { name: "status", suspend: false }), gitRepo("team-a"));
   expect([shown(core), core.warnings]).toEqual([{ "": "", "team-a": "RepositoryNotAllowed" }, []]);
-  expect(JSON.stringify(core.reports)).toContain("team-a=acme/shop in the chart's value repositoryPolicy");
+  expect(JSON.stringify(core.reports)).toContain("team-a=acme/shop in the repositoryPolicy chart value");
 });
 
 test("a tenant without an override reads it on its GitRepo, once for each commit", () => {
   const core = play(delivered, notify("", status), gitRepo("team-a"));
-  const message = expect.stringMatching(/value repositoryPolicy.*\[RepositoryNotAllowed\]$/);
+  const message = expect.stringMatching(/repositoryPolicy chart value.*\[RepositoryNotAllowed\]$/);
   expect(core.warnings).toMatchObject([{ gitRepo: { namespace: "team-a", name: "shop" }, uid: "team-a", message }]);
   core.pass(60_000, gitRepo("team-a", shaOf("b")));
   expect([shown(core), core.warnings.length]).toEqual([{ "": "" }, 2]);

@@ -8,8 +8,8 @@ const sshHost = text({
   max: 253,
   pattern: dnsNamePattern,
   code: "InvalidName",
-  allowed: "the name of a host. Write it in lowercase, without user and port, as in ssh.example.com",
-}).describe("The host in the GitRepos' SSH addresses, if it is not the host of apiUrl.");
+  allowed: "a valid hostname. Use lowercase, without a user or port, such as ssh.example.com",
+}).describe("Host in the GitRepos' SSH URLs, if it differs from the apiUrl host.");
 
 /** The schema of a host's field: a destination that writes to the GitRepo's own repository. */
 export function hostSchema(name: HostName, secret: SecretSchema): z.ZodType<WrittenHost> {
@@ -23,20 +23,25 @@ export function hostSchema(name: HostName, secret: SecretSchema): z.ZodType<Writ
     sshHost,
     tls: z
       .strictObject({
-        caSecretRef: secret.describe("The CA certificates (PEM) to trust, in place of the system's."),
+        caSecretRef: secret.describe("CA certificates (PEM) to trust instead of the system certificates."),
       })
-      .describe("The private CA to trust for apiUrl."),
+      .describe("TLS settings for apiUrl."),
   };
   return checked(z.strictObject(fields).partial(), {
     complain: (written) =>
-      complainOfChoice(written, { code: "DestinationType", owner: name, choices, remedy: "Make one destination for each." }),
+      complainOfChoice(written, {
+        code: "DestinationType",
+        owner: name,
+        choices,
+        remedy: "Use a separate destination for each.",
+      }),
     cel: [
       {
         rule: `[${choices.map((it) => `has(self.${it})`).join(", ")}].filter(it, it).size() == 1`,
-        message: `exactly one of ${names} is needed`,
+        message: `exactly one of ${names} is required`,
       },
     ],
-  }).describe(`Reports to the GitRepo's own repository on ${title}. Exactly one of ${names}.`);
+  }).describe(`Reports to the GitRepo's repository on ${title}. Set exactly one of ${names}.`);
 }
 
 /**
@@ -50,18 +55,18 @@ export function complainOfAccount({ name, written: { apiUrl, auth, tls, sshHost 
     complaints.push({ code, path: [name, field], message });
   const orSet = (variable: string) => (hasOwnAccount ? ` For the default ${title}, set ${variable} for signalman run.` : "");
   if (apiUrl === undefined && !hasOwnAccount)
-    add("MissingField", "apiUrl", `${name} needs the address of the ${title}. Add ${name}.apiUrl.`);
+    add("MissingField", "apiUrl", `${name} requires the URL of the ${title} instance. Add ${name}.apiUrl.`);
   else if (apiUrl === undefined && sshHost !== undefined)
-    add("UnusedField", "sshHost", `${name}.sshHost needs ${name}.apiUrl. Add it, or remove sshHost.${orSet("GHE_SSH_HOST")}`);
+    add("UnusedField", "sshHost", `${name}.sshHost requires ${name}.apiUrl. Add it, or remove sshHost.${orSet("GHE_SSH_HOST")}`);
   if (auth === undefined && !hasOwnAccount)
-    add("MissingField", "auth", `${name} needs a token. Add ${name}.auth.tokenSecretRef.`);
+    add("MissingField", "auth", `${name} requires a token. Add ${name}.auth.tokenSecretRef.`);
   else if (auth === undefined && apiUrl !== undefined) {
     const why = "Signalman's own GitHub App or token is not sent to that URL";
-    add("MissingField", "auth", `${name}.apiUrl needs ${name}.auth: ${why}. Add ${name}.auth, or remove apiUrl.`);
+    add("MissingField", "auth", `${name}.apiUrl requires ${name}.auth: ${why}. Add ${name}.auth, or remove apiUrl.`);
   }
   if (tls !== undefined && apiUrl?.startsWith("https://") !== true) {
     const remedy = `Add ${name}.apiUrl, or remove tls.${orSet("NODE_EXTRA_CA_CERTS")}`;
-    add("UnusedField", "tls", `${name}.tls is for the certificate of an apiUrl that begins with https://. ${remedy}`);
+    add("UnusedField", "tls", `${name}.tls requires an apiUrl that starts with https://. ${remedy}`);
   }
   return complaints;
 }
@@ -72,12 +77,12 @@ export function accountCel(name: HostName): readonly CelRule[] {
   const rules = [
     {
       rule: `!${has("tls")} || ${has("apiUrl")} && self.${name}.apiUrl.startsWith('https://')`,
-      message: "tls needs an apiUrl that begins with https://",
+      message: "tls requires an apiUrl that starts with https://",
     },
-    { rule: `!${has("apiUrl")} || ${has("auth")}`, message: "apiUrl needs auth" },
+    { rule: `!${has("apiUrl")} || ${has("auth")}`, message: "apiUrl requires auth" },
     hosts[name].hasOwnAccount
-      ? { rule: `!${has("sshHost")} || ${has("apiUrl")}`, message: "sshHost needs apiUrl" }
-      : { rule: has("apiUrl"), message: "apiUrl is needed" },
+      ? { rule: `!${has("sshHost")} || ${has("apiUrl")}`, message: "sshHost requires apiUrl" }
+      : { rule: has("apiUrl"), message: "apiUrl is required" },
   ];
   return rules.map(({ rule, message }) => ({ rule: `!has(self.${name}) || ${rule}`, message, fieldPath: `.${name}` }));
 }

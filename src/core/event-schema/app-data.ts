@@ -1,12 +1,12 @@
 import { z } from "zod";
 
 const listedApp = z.strictObject({
-  name: z.string().describe("The app's name, as in brief and on the board"),
-  namespace: z.string().describe('The namespace that its fleet.yaml or GitRepo names; "" if none does'),
-  bundle: z.string().describe('The name of its Bundle; "" if the message is about the whole GitRepo'),
+  name: z.string().describe("App name, as shown in brief and on the board"),
+  namespace: z.string().describe('Namespace set in the app\'s fleet.yaml or GitRepo, or ""'),
+  bundle: z.string().describe('Bundle name; "" if the event applies to the entire GitRepo'),
 });
 
-const ownStages = z.array(z.string()).describe("Its stages, if the apps differ in them").optional();
+const ownStages = z.array(z.string()).describe("Stages of this app, if they differ between apps").optional();
 
 /** How bad an app's failure is. See `Harm` in core/app/health.ts. */
 export const harms = ["edited", "down", "blocked"] as const;
@@ -14,7 +14,7 @@ export const harms = ["edited", "down", "blocked"] as const;
 export const harmSchema = z
   .enum(["", ...harms])
   .describe(
-    'How bad the failure is that an app event tells or ends: the app only differs from git (edited), any other failure of an app (down), or Fleet cannot apply the commit (blocked). It is "" for other events, and format: event then leaves it out',
+    'Severity of the failure that an app event reports or resolves: drift from git (edited), any other app failure (down), or a commit that Fleet cannot apply (blocked). For other events, "" (omitted in format: event)',
   );
 
 /** The fields of an event about apps. */
@@ -23,17 +23,15 @@ export const appDataSchema = z.strictObject({
     .extend({
       labels: z
         .record(z.string(), z.string())
-        .describe("Up to 20 labels of its Bundle, from fleet.yaml and the GitRepo, read in the same way as gitRepo.labels"),
+        .describe("Up to 20 Bundle labels, from fleet.yaml and the GitRepo. Accessed like gitRepo.labels"),
     })
-    .describe(
-      "The app of an app event; among several, the first. For other events its fields are empty, and format: event leaves it out",
-    ),
-  apps: z.array(listedApp.extend({ stages: ownStages })).describe("The first 200 apps of an app event, sorted by bundle"),
-  appCount: z.number().int().describe("How many apps an app event is about"),
+    .describe("The first app in an app event. For other events, its fields are empty (omitted in format: event)"),
+  apps: z.array(listedApp.extend({ stages: ownStages })).describe("First 200 apps in an app event, sorted by bundle"),
+  appCount: z.number().int().describe("Number of apps in an app event"),
   alertKey: z
     .string()
     .describe(
-      'The same in an AppFailed and in the message that ends it: `fleet-default/shop/prod/shop-cart`. Templates also have it for cluster events; "" for others',
+      'Key shared by an AppFailed event and the message that resolves it: `fleet-default/shop/prod/shop-cart`. In templates, also set for cluster events; otherwise ""',
     ),
 });
 

@@ -6,42 +6,40 @@ export const briefSchema = z
     headline: z
       .string()
       .describe(
-        "The verdict: `✅ shop 2.4.0 → 2.4.1 is deployed to prod`. For an event that is not about a rollout, the summary. At most 255 characters",
+        "The outcome, in at most 255 characters: `✅ shop 2.4.0 → 2.4.1 is deployed to prod`. For events without a rollout, the summary",
       ),
-    cause: z.string().describe('Why it fails, waits or was uninstalled; else ""'),
-    names: z.string().describe('The apps of an app event, if the headline has no room for all; else ""'),
+    cause: z.string().describe('Reason for the failure, wait or uninstall, or ""'),
+    names: z.string().describe('Apps in an app event, if they do not fit in the headline; otherwise ""'),
     links: z
       .array(
         z.strictObject({
-          title: z.string().describe("The title of the pull request or commit"),
-          url: z.string().describe("Its page; never empty, and safe in a link of Markdown"),
-          byline: z.string().describe('`by ada`, or `by renovate, merged by ada`; "" if the author is not known'),
+          title: z.string().describe("Title of the pull request or commit"),
+          url: z.string().describe("Link URL; never empty, and safe in a Markdown link"),
+          byline: z.string().describe('`by ada`, or `by renovate, merged by ada`; "" if the author is unknown'),
         }),
       )
       .describe(
-        "The first 3 pull requests and a link to the others, or else the commit; then rollout.workloadUrl, and boardUrl for a failure or a warning. A failure without any of these links to the GitRepo's current commit. Without those whose page is not known",
+        "Links to the first 3 pull requests, plus one link to the rest, or to the commit if there are none. These are followed by rollout.workloadUrl and, for failures and warnings, boardUrl. Unknown URLs are omitted. A failure with no other link points to the GitRepo's current commit",
       ),
-    text: z
-      .string()
-      .describe("The headline, the cause, the names, and the titles with their authors in one line, for a phone's notification"),
+    text: z.string().describe("Headline, cause, names, titles and authors on one line, for push notifications"),
     apps: z
       .array(
         z.strictObject({
-          name: z.string().describe("The app's name, as on the board"),
-          before: z.string().describe('The version that the rollout replaces; "" if it is unknown or unchanged'),
-          after: z
-            .string()
-            .describe('The version with this commit: `2.4.1`, `redis 7.4`, `chart 1.2.0`, `1.4 (set in values)`; "" if unknown'),
+          name: z.string().describe("App name, as shown on the board"),
+          before: z.string().describe('Previous version; "" if unknown or unchanged'),
+          after: z.string().describe('New version: `2.4.1`, `redis 7.4`, `chart 1.2.0`, `1.4 (set in values)`; "" if unknown'),
         }),
       )
       .describe(
-        "The first 3 apps that fail, or else that the rollout changes. Outside a webhook with format: template, only the GitRepo",
+        "First 3 failing apps or, if none fail, changed apps. Lists only the GitRepo, except in webhooks with format: template",
       ),
     stage: z
       .string()
-      .describe('The stage for people: `prod`, `dev and prod`, or `prod (eu)` on a target that divides it; "" if there is none'),
+      .describe(
+        'Display name of the stage: `prod`, `dev and prod`, or `prod (eu)` for a target that covers part of a stage; "" if none',
+      ),
   })
   .describe(
-    "The message as people read it, in plain and untrusted text. Its headline, cause, names and links together have at most 1,725 characters, also when they are escaped",
+    "Human-readable message, as untrusted plain text. The headline, cause, names and links total at most 1,725 characters, even after escaping",
   );
 export type Brief = z.infer<typeof briefSchema>;

@@ -23,7 +23,7 @@ const ofRollouts = [
   "GitRepoDegraded",
   "GitRepoRemoved",
 ] as const;
-const rolloutsAndApps = { events: [...ofRollouts, ...appEvents], owners: "app events and those of a GitRepo's rollout" };
+const rolloutsAndApps = { events: [...ofRollouts, ...appEvents], owners: "app events and GitRepo rollout events" };
 const listed = (...events: EventType[]) => ({ events, owners: events.join(", ") });
 
 /** Which events have which fields. Warnings rest on this, so an event is listed even if it has the field only rarely. */
@@ -46,7 +46,7 @@ export const partialFields: readonly PartialFields[] = [
     events: [...rolloutsAndApps.events, "GitRepoBehind"],
     owners: `GitRepoBehind, ${rolloutsAndApps.owners}`,
   },
-  { names: ["lastDeployedCommit"], events: ofRollouts, owners: "the events of a GitRepo's rollout" },
+  { names: ["lastDeployedCommit"], events: ofRollouts, owners: "GitRepo rollout events" },
   { names: ["rolledBackTo"], ...listed("GitRepoRolledBack") },
   {
     names: ["rollout.failure"],

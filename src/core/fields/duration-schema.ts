@@ -22,7 +22,7 @@ export function durationText({ minMs, maxMs }: { minMs: number; maxMs: number })
     max: durationTextMax,
     pattern: durationPattern,
     code: "InvalidDuration",
-    allowed: 'a duration. Write whole numbers with units d, h, m, s or ms, the largest first: "15s", "1h30m"',
+    allowed: 'a valid duration. Use integers with the units d, h, m, s or ms, largest unit first: "15s", "1h30m"',
     complain: (value) => {
       const ms = parseDuration(value) ?? -1;
       if (ms >= minMs && ms <= maxMs) return null;

@@ -7,7 +7,7 @@ const key = text({
   max: limits.globLengthMax,
   pattern: "^[-._a-zA-Z0-9]+$",
   code: "InvalidName",
-  allowed: 'a key of a Secret. Use letters, digits, "-", "_" and "."',
+  allowed: 'a valid Secret key. Use letters, digits, "-", "_" and "."',
 });
 
 const fields = {

@@ -103,7 +103,7 @@ export function setOf<S extends z.ZodType>(item: S, { max }: { max: number }): z
           seen.add(value);
           return [];
         }
-        const message = `${printable(String(value))} appears twice. Remove one of the two.`;
+        const message = `${printable(String(value))} appears twice. Remove the duplicate.`;
         return [{ code: "DuplicateValue", path: [index], message }];
       });
     },
@@ -138,11 +138,11 @@ export function dnsLabel(what: string, max: number = limits.labelValueMax): z.Zo
     max,
     pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$",
     code: "InvalidName",
-    allowed: `${what}. Use lowercase letters, digits and "-", with a letter or digit at both ends`,
+    allowed: `${what}. Use lowercase letters, digits and "-", and start and end with a letter or digit`,
   });
 }
 
-export const namespaceName = dnsLabel("the name of a namespace");
+export const namespaceName = dnsLabel("a valid namespace name");
 
 export const dnsNamePattern = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$";
 

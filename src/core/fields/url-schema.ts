@@ -12,17 +12,17 @@ const urlOptions = {
   pattern: `^https?://([${inHost}]*([/?#]([${inUrl}]|\\{\\{[^{}]*\\}\\})*)?)$`,
   code: "InvalidUrl" as const,
   allowed:
-    "a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host",
+    "a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host",
 };
 
-const hostCel = { rule: "isURL(self) && url(self).getHostname() != ''", message: "not a URL with a host" };
+const hostCel = { rule: "isURL(self) && url(self).getHostname() != ''", message: "must be a URL with a host" };
 const credentialsRule = "!self.matches('^https?://[^/?#]*@')";
 
 /** The link of a commit status. Everybody who can see the commit can read this URL. */
 export const statusUrlSchema = text({
   ...urlOptions,
   complain: (value) => complainOfUrl(value, "Remove them: anyone who can see the commit can read the URL."),
-  cel: [hostCel, { rule: credentialsRule, message: "a URL may not have a user name or password in it" }],
+  cel: [hostCel, { rule: credentialsRule, message: "a URL must not contain a username or password" }],
 });
 
 const templateInHost = "\\{\\{[-A-Za-z0-9._ ]+\\}\\}";
@@ -35,11 +35,11 @@ export const environmentUrlSchema = text({
   ...urlOptions,
   pattern: `^https?://([${inHost}]*|([${inHost}]|${templateInHost})*${templateInHost}[${inHost}]*\\.[A-Za-z0-9][${inHost}]*)([/?#]([${inUrl}]|\\{\\{[^{}]*\\}\\})*)?$`,
   allowed:
-    "a URL. Begin with http:// or https:// and a host; a host with {{…}} ends with a domain, as in https://{{gitRepo.name}}.example.com",
+    "a valid URL. Start with http:// or https:// and a host; a host that contains {{…}} must end with a domain, as in https://{{gitRepo.name}}.example.com",
   complain: (value) => complainOfUrl(value, "Remove them: anyone who can see the environment can read the URL."),
   cel: [
     { ...hostCel, rule: `self.matches('^https?://[^/?#]*\\\\{\\\\{') || (${hostCel.rule})` },
-    { rule: credentialsRule, message: "a URL may not have a user name or password in it" },
+    { rule: credentialsRule, message: "a URL must not contain a username or password" },
   ],
 });
 
@@ -50,16 +50,16 @@ export const apiUrlSchema = (title: string, example: string) =>
     pattern: `^https?://[${inHost}]+(/[-A-Za-z0-9._~/]*)?$`,
     code: "InvalidUrl",
     isSecret: true,
-    allowed: `the base URL of ${title}'s API. Write ${example}`,
+    allowed: `the base URL of ${title}'s API. Use ${example}`,
     complain: (value) => complainOfUrl(value, `Use ${title.toLowerCase()}.auth with a Secret.`),
-    cel: [hostCel, { rule: credentialsRule, message: "a URL may not have a user name or password in it; use auth" }],
+    cel: [hostCel, { rule: credentialsRule, message: "a URL must not contain a username or password; use auth" }],
   });
 
 export const webhookUrlSchema = text({
   ...urlOptions,
   isSecret: true,
   complain: (value) => complainOfUrl(value, "Use auth.basic with a Secret.") ?? complainOfFragment(value),
-  cel: [hostCel, { rule: credentialsRule, message: "a URL may not have a user name or password in it; use auth" }],
+  cel: [hostCel, { rule: credentialsRule, message: "a URL must not contain a username or password; use auth" }],
 });
 
 /** The path of a webhook's follow-up. Its template is checked where the names of the remembered values are known. */
@@ -68,28 +68,33 @@ export const webhookPathSchema = text({
   pattern: `^([${inUrl}]|\\{\\{[^{}]*\\}\\})+$`,
   code: "InvalidUrl",
   isSecret: true,
-  allowed: "a path. Percent-encode special characters (%20 for a space), as in messages/{{remembered.id}}",
+  allowed: "a valid path. Percent-encode special characters (%20 for a space), as in messages/{{remembered.id}}",
   complain: (value) => complainOfPath(value) ?? complainOfFragment(value),
-  cel: [{ rule: "!self.matches('^([a-zA-Z]+:)?//')", message: "a follow-up goes to the webhook's host; write only the path" }],
+  cel: [
+    { rule: "!self.matches('^([a-zA-Z]+:)?//')", message: "a follow-up is sent to the webhook's host; specify only the path" },
+  ],
 });
 
 function complainOfPath(value: string): Complaint | null {
   if (/^([a-z]+:)?\/\//i.test(value)) {
-    const message = "A follow-up always goes to the host of the webhook's URL. Write only the path, like /api/chat.update.";
+    const message = "A follow-up is always sent to the host of the webhook URL. Specify only the path, such as /api/chat.update.";
     return { code: "InvalidUrl", message };
   }
   if (!/^(?:[^?]*\/)?(?:\.|%2e){1,2}(?:[/?]|$)/i.test(value.replaceAll(inserted, "x"))) return null;
-  return { code: "InvalidUrl", message: 'A segment "." or ".." is not allowed. Write the whole path, beginning with "/".' };
+  return {
+    code: "InvalidUrl",
+    message: 'The path segments "." and ".." are not allowed. Specify the full path, starting with "/".',
+  };
 }
 
 function complainOfUrl(value: string, remedy: string): Complaint | null {
   if (/^https?:\/\/[^/?#]*@/u.test(value)) {
-    return { code: "UrlCredentials", message: `A URL may not have a user name or password in it. ${remedy}` };
+    return { code: "UrlCredentials", message: `A URL must not contain a username or password. ${remedy}` };
   }
   if (!hasHost(value)) {
     return {
       code: "InvalidUrl",
-      message: "The URL needs a valid host, and its port, if any, must be 1 to 65535. Write https://host/path.",
+      message: "The URL must have a valid host, and any port must be between 1 and 65535. Use the form https://host/path.",
     };
   }
   // Values in a URL are encoded in the same way as in a form.
@@ -113,6 +118,6 @@ function complainOfFragment(value: string): Complaint | null {
   if (!value.replaceAll(inserted, "").includes("#")) return null;
   return {
     code: "InvalidUrl",
-    message: 'The part of a URL after "#" is never sent. Remove it, or write %23 for a literal "#".',
+    message: 'The part of a URL after "#" is never sent. Remove it, or use %23 for a literal "#".',
   };
 }

@@ -37,7 +37,7 @@ export function callComplaint(call: CallExpression, [one = null, other = null]: 
   if (one === null || helper === "json") return "";
   if (one.kind === "object") {
     const [field = "…"] = fieldNames(one);
-    return `${helper} takes ${takes[helper] ?? "a string"}, but "${name}" is an object. Name one of its fields: ${name}.${field}.`;
+    return `${helper} takes ${takes[helper] ?? "a string"}, but "${name}" is an object. Use one of its fields: ${name}.${field}.`;
   }
   if (helper === "cut" || helper === "more") return cutComplaint(call, { one, other, name });
   if (helper === "eq" || helper === "lt" || helper === "gt") return comparisonComplaint(call, { one, other, name });
@@ -60,7 +60,7 @@ function cutComplaint({ helper, parameters }: CallExpression, { one, other, name
   if (other === null) return "";
   const [, count] = parameters;
   const isCount = count?.kind === "literal" ? Number.isInteger(count.value) && Number(count.value) >= 0 : other.kind === "number";
-  return isCount ? "" : `${helper} takes a whole number after "${name}", like ${helper} ${name} 10.`;
+  return isCount ? "" : `${helper} takes an integer after "${name}", for example ${helper} ${name} 10.`;
 }
 
 /** Checks `eq`, `lt` and `gt`: both arguments must be of one kind. Only `eq` may also compare a value with null. */

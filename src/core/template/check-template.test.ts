@@ -54,46 +54,42 @@ describe("a template that may be used has no problem", () => {
 
 describe("each problem has its line, its column and its remedy", () => {
   test.each<[string, string, string[]]>([
-    ["a={{{summary}}}", form, ["1:3 TemplateUnsupported: {{{x}}} is not allowed in a URL or a form: write {{x}}."]],
-    [
-      "{{gitRepo.nmae}}",
-      "text/plain",
-      ['1:3 TemplateUnknownField: There is no field "gitRepo.nmae". Did you mean "gitRepo.name"?'],
-    ],
-    ["a\n b {{comit}}", "text/plain", ['2:6 TemplateUnknownField: There is no field "comit". Did you mean "commit"?']],
-    ["{{name}}", "text/plain", ['1:3 TemplateUnknownField: There is no field "name". Did you mean "gitRepo.name"?']],
+    ["a={{{summary}}}", form, ["1:3 TemplateUnsupported: {{{x}}} is not allowed in a URL or a form: use {{x}}."]],
+    ["{{gitRepo.nmae}}", "text/plain", ['1:3 TemplateUnknownField: Unknown field "gitRepo.nmae". Did you mean "gitRepo.name"?']],
+    ["a\n b {{comit}}", "text/plain", ['2:6 TemplateUnknownField: Unknown field "comit". Did you mean "commit"?']],
+    ["{{name}}", "text/plain", ['1:3 TemplateUnknownField: Unknown field "name". Did you mean "gitRepo.name"?']],
     [
       "{{failedNames}}",
       "text/plain",
-      ['1:3 TemplateUnknownField: There is no field "failedNames". Did you mean "rollout.clusters.failedNames"?'],
+      ['1:3 TemplateUnknownField: Unknown field "failedNames". Did you mean "rollout.clusters.failedNames"?'],
     ],
     [
       "{{#each pullRequests}}{{gitRepo.name}}{{/each}}",
       "text/plain",
-      ['1:25 TemplateUnknownField: There is no field "gitRepo.name". Did you mean "@root.gitRepo.name"?'],
+      ['1:25 TemplateUnknownField: Unknown field "gitRepo.name". Did you mean "@root.gitRepo.name"?'],
     ],
     [
       "{{gitRepo.zzzzzz}}",
       "text/plain",
       [
-        '1:3 TemplateUnknownField: There is no field "gitRepo.zzzzzz". Allowed: gitRepo.namespace, gitRepo.name, gitRepo.uid, gitRepo.repo, gitRepo.branch, gitRepo.revision, gitRepo.owner, gitRepo.repository, gitRepo.labels, gitRepo.project, gitRepo.annotations.',
+        '1:3 TemplateUnknownField: Unknown field "gitRepo.zzzzzz". Allowed: gitRepo.namespace, gitRepo.name, gitRepo.uid, gitRepo.repo, gitRepo.branch, gitRepo.revision, gitRepo.owner, gitRepo.repository, gitRepo.labels, gitRepo.project, gitRepo.annotations.',
       ],
     ],
     [
       "{{sequence.x}}",
       "text/plain",
-      ['1:3 TemplateUnknownField: There is no field "sequence.x". "sequence" is a number: write {{sequence}}.'],
+      ['1:3 TemplateUnknownField: Unknown field "sequence.x". "sequence" is a number: use {{sequence}}.'],
     ],
     [
       "{{commit.sha}}",
       "text/plain",
-      ['1:3 TemplateUnknownField: There is no field "commit.sha". "commit" is a string: write {{commit}}.'],
+      ['1:3 TemplateUnknownField: Unknown field "commit.sha". "commit" is a string: use {{commit}}.'],
     ],
     [
       "{{pullRequests.title}}",
       "text/plain",
       [
-        '1:3 TemplateUnknownField: There is no field "pullRequests.title". "pullRequests" is a list: write {{#each pullRequests}}{{title}}{{/each}}.',
+        '1:3 TemplateUnknownField: Unknown field "pullRequests.title". "pullRequests" is a list: use {{#each pullRequests}}{{title}}{{/each}}.',
       ],
     ],
     [
@@ -110,15 +106,15 @@ describe("each problem has its line, its column and its remedy", () => {
       "{{@index}}",
       "text/plain",
       [
-        '1:3 TemplateUnknownField: There is no "@index" here. Allowed in {{#each}}: @index, @key, @first, @last; everywhere: @root.',
+        '1:3 TemplateUnknownField: Unknown variable "@index". Allowed in {{#each}}: @index, @key, @first, @last; everywhere: @root.',
       ],
     ],
-    ["{{shrt commit}}", "text/plain", ['1:1 TemplateUnknownHelper: There is no helper "shrt". Did you mean "short"?']],
+    ["{{shrt commit}}", "text/plain", ['1:1 TemplateUnknownHelper: Unknown helper "shrt". Did you mean "short"?']],
     [
       "{{lookup gitRepo 'name'}}",
       "text/plain",
       [
-        '1:1 TemplateUnknownHelper: There is no helper "lookup". Allowed: json, md, short, hash, date, seconds, cut, more, eq, lt, gt, discord, slack.',
+        '1:1 TemplateUnknownHelper: Unknown helper "lookup". Allowed: json, md, short, hash, date, seconds, cut, more, eq, lt, gt, discord, slack.',
       ],
     ],
     [
@@ -130,12 +126,12 @@ describe("each problem has its line, its column and its remedy", () => {
         '1:45 TemplateArguments: short has no argument "length".',
       ],
     ],
-    ["{{#iff commit}}{{/iff}}", "text/plain", ['1:1 TemplateUnknownHelper: There is no block "iff". Did you mean {{#if}}?']],
+    ["{{#iff commit}}{{/iff}}", "text/plain", ['1:1 TemplateUnknownHelper: Unknown block "iff". Did you mean {{#if}}?']],
     [
       "{{#pullRequests}}{{/pullRequests}}",
       "text/plain",
       [
-        '1:1 TemplateUnknownHelper: There is no block "pullRequests". Write {{#if pullRequests}}, {{#each pullRequests}} or {{#with pullRequests}}.',
+        '1:1 TemplateUnknownHelper: Unknown block "pullRequests". Use {{#if pullRequests}}, {{#each pullRequests}} or {{#with pullRequests}}.',
       ],
     ],
     [
@@ -147,20 +143,20 @@ describe("each problem has its line, its column and its remedy", () => {
       "{{if commit}}{{#json commit}}{{/json}}",
       "text/plain",
       [
-        "1:1 TemplateArguments: if is a block: write {{#if …}} … {{/if}}.",
-        "1:14 TemplateArguments: json is not a block: write {{json …}}.",
+        "1:1 TemplateArguments: if is a block: use {{#if …}} … {{/if}}.",
+        "1:14 TemplateArguments: json is not a block: use {{json …}}.",
       ],
     ],
     [
       "{{#each gitRepo}}{{/each}}",
       "text/plain",
-      ['1:9 TemplateType: "gitRepo" is an object, not a list. Name its fields, or use {{#with}}.'],
+      ['1:9 TemplateType: "gitRepo" is an object, not a list. Reference its fields, or use {{#with}}.'],
     ],
     [
       "{{rollout}}",
       "text/plain",
       [
-        '1:1 TemplateType: "rollout" is an object, which cannot be printed. Name one of its fields (rollout.phase, …), or write {{json rollout}}.',
+        '1:1 TemplateType: "rollout" is an object, which cannot be printed. Use one of its fields (rollout.phase, …), or use {{json rollout}}.',
       ],
     ],
     ["{{cut summary}}", "text/plain", ["1:1 TemplateArguments: cut takes two arguments, but has 1."]],
@@ -168,9 +164,9 @@ describe("each problem has its line, its column and its remedy", () => {
       "{{cut summary 'x'}}{{cut sequence 3}}{{cut summary -1}}{{more summary 3}}",
       "text/plain",
       [
-        '1:7 TemplateType: cut takes a whole number after "summary", like cut summary 10.',
+        '1:7 TemplateType: cut takes an integer after "summary", for example cut summary 10.',
         '1:26 TemplateType: cut takes a string or a list, but "sequence" is a number.',
-        '1:44 TemplateType: cut takes a whole number after "summary", like cut summary 10.',
+        '1:44 TemplateType: cut takes an integer after "summary", for example cut summary 10.',
         '1:63 TemplateType: more takes a list, but "summary" is a string.',
       ],
     ],
@@ -185,25 +181,25 @@ describe("each problem has its line, its column and its remedy", () => {
     [
       '{"n": "{{seconds timestamp}}", "x": {{cut summary 3}}}',
       json,
-      ['1:37 TemplateJson: Text in JSON needs quotes: write "{{x}}" or {{json x}}.'],
+      ['1:37 TemplateJson: Strings in JSON must be quoted: use "{{x}}" or {{json x}}.'],
     ],
     [
       "{{short gitRepo}}",
       "text/plain",
-      ['1:9 TemplateType: short takes a string, but "gitRepo" is an object. Name one of its fields: gitRepo.namespace.'],
+      ['1:9 TemplateType: short takes a string, but "gitRepo" is an object. Use one of its fields: gitRepo.namespace.'],
     ],
     [
       "{{> other}}{{#*inline 'x'}}{{/inline}}",
       "text/plain",
       [
-        "1:1 TemplateUnsupported: Partials ({{> name}}) are not supported. Write the text here.",
-        "1:12 TemplateUnsupported: Inline partials and decorators ({{#* name}}) are not supported. Leave it out.",
+        "1:1 TemplateUnsupported: Partials ({{> name}}) are not supported. Inline the text instead.",
+        "1:12 TemplateUnsupported: Inline partials and decorators ({{#* name}}) are not supported. Remove them.",
       ],
     ],
     [
       "{{{{if x}}}}{{{{/if}}}}",
       "text/plain",
-      ["1:1 TemplateUnsupported: Raw blocks ({{{{name}}}}) are not supported. Write \\{{ for a literal {{."],
+      ["1:1 TemplateUnsupported: Raw blocks ({{{{name}}}}) are not supported. Use \\{{ for a literal {{."],
     ],
     [
       "{{#each pullRequests as |pr|}}{{/each}}",
@@ -213,28 +209,30 @@ describe("each problem has its line, its column and its remedy", () => {
     [
       "{{#if commit}}\nx",
       "text/plain",
-      ["2:2 TemplateSyntax: The template ends too early: a {{#block}} without its {{/block}}, or a {{ without its }}."],
+      ["2:2 TemplateSyntax: Unexpected end of template: a {{#block}} without its {{/block}}, or a {{ without its }}."],
     ],
     ["{{#if commit}}{{/unless}}", "text/plain", ["1:4 TemplateSyntax: if doesn't match unless."]],
     ["x{{/if}}", "text/plain", ["1:2 TemplateSyntax: A {{/block}} has no matching {{#block}}."]],
     [
       "{{a%b}}",
       "text/plain",
-      ["1:3 TemplateSyntax: This character is not allowed here. Names with other characters are written [in brackets]."],
+      ["1:3 TemplateSyntax: This character is not allowed here. Put names that contain special characters [in brackets]."],
     ],
-    ['{"a": {{summary}}}', json, ['1:7 TemplateJson: Text in JSON needs quotes: write "{{x}}" or {{json x}}.']],
+    ['{"a": {{summary}}}', json, ['1:7 TemplateJson: Strings in JSON must be quoted: use "{{x}}" or {{json x}}.']],
     [
       '{"a": "{{json summary}}"}',
       json,
-      ["1:8 TemplateJson: json writes quotes of its own: use it without quotes around it, or leave json out."],
+      ["1:8 TemplateJson: The json helper adds its own quotes: remove the surrounding quotes, or remove json."],
     ],
-    ['{"a": "{{{summary}}}"}', json, ["1:8 TemplateJson: {{{x}}} is not allowed in JSON: write {{x}} in quotes, or {{json x}}."]],
+    ['{"a": "{{{summary}}}"}', json, ["1:8 TemplateJson: {{{x}}} is not allowed in JSON: use {{x}} in quotes, or {{json x}}."]],
     [
       '{"a": {{#if commit}}"{{else}}1{{/if}}}',
       json,
-      ["1:7 TemplateJson: The branches of this block do not open and close the same quotes. Put whole strings into each."],
+      [
+        "1:7 TemplateJson: The branches of this block do not open and close the same quotes. Each branch must contain complete strings.",
+      ],
     ],
-    ['{"a": "}', json, ["1:1 TemplateJson: The body ends inside of a string: a quote is missing."]],
+    ['{"a": "}', json, ["1:1 TemplateJson: The body ends inside a string: a quote is missing."]],
   ])("%s", (source, contentType, problems) => {
     expect(check(source, contentType)).toEqual(problems);
   });

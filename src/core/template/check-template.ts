@@ -21,7 +21,7 @@ export function checkTemplate(
   const checker = new Checker({ escaping, root: shape, problems });
   const end = checker.nodes(template, { contexts: [shape], isInEach: 0 }, jsonStart);
   if (escaping === "json" && problems.length === 0 && end.isInString)
-    checker.add("TemplateJson", { line: 1, column: 1 }, "The body ends inside of a string: a quote is missing.");
+    checker.add("TemplateJson", { line: 1, column: 1 }, "The body ends inside a string: a quote is missing.");
   const trial = escaping === "json" && checker.problems.length === 0 ? jsonTrial(template, shape) : null;
   if (trial !== null) checker.problems.push(trial);
   return checker.problems.toSorted((a, b) => a.line - b.line || a.column - b.column);
@@ -72,7 +72,7 @@ class Checker {
     if (shape?.kind === "object") {
       const text = textOf(node.value);
       const [first] = fieldNames(shape);
-      const hint = `Name one of its fields (${first === undefined ? "" : `${text === "." ? "" : `${text}.`}${first}, …`}), or write {{json ${text}}}.`;
+      const hint = `Use one of its fields (${first === undefined ? "" : `${text === "." ? "" : `${text}.`}${first}, …`}), or use {{json ${text}}}.`;
       this.add("TemplateType", node.position, `"${text}" is an object, which cannot be printed. ${hint}`);
     }
     const raw = node.raw ? rawRefusal(this.#escaping) : null;
@@ -98,7 +98,7 @@ class Checker {
       this.add(
         "TemplateJson",
         node.position,
-        "The branches of this block do not open and close the same quotes. Put whole strings into each.",
+        "The branches of this block do not open and close the same quotes. Each branch must contain complete strings.",
       );
     }
     return otherwise;
@@ -112,7 +112,7 @@ class Checker {
     }
     if (shape !== null && shape.kind !== "list" && shape.kind !== "nothing") {
       const text = textOf(node.value);
-      const hint = shape.kind === "object" ? "Name its fields, or use {{#with}}." : "Use {{#if}}.";
+      const hint = shape.kind === "object" ? "Reference its fields, or use {{#with}}." : "Use {{#if}}.";
       this.add("TemplateType", node.value.position, `"${text}" is ${aKind(shape)}, not a list. ${hint}`);
     }
     const item = shape?.kind === "list" ? shape.item : null;
@@ -140,7 +140,7 @@ class Checker {
     if (["index", "key", "first", "last"].includes(name) && rest.length === 0 && path.depth < scope.isInEach) {
       return { kind: name === "index" || name === "key" ? "number" : "boolean" };
     }
-    const message = `There is no "${path.text}" here. Allowed in {{#each}}: @index, @key, @first, @last; everywhere: @root.`;
+    const message = `Unknown variable "${path.text}". Allowed in {{#each}}: @index, @key, @first, @last; everywhere: @root.`;
     this.add("TemplateUnknownField", path.position, message);
     return null;
   }
@@ -185,7 +185,7 @@ function unknownField(
       .join(", ");
     return `"${path.text}" can change between messages, so it cannot be used in a name. Allowed: ${allowed}.`;
   }
-  const what = `There is no field "${path.text}".`;
+  const what = `Unknown field "${path.text}".`;
   const names = fieldNames(shape);
   const near = nearest(part, names);
   if (near !== null) return `${what} Did you mean "${reached}${near}"?`;
@@ -198,9 +198,9 @@ function unknownField(
 /** The remedy for a template that reads a field of a value without fields. */
 function withoutFields(shape: ValueShape, { name, part }: { name: string; part: string }): string {
   const what = `"${name}" is ${aKind(shape)}`;
-  if (shape.kind !== "list") return `${what}: write {{${name}}}.`;
+  if (shape.kind !== "list") return `${what}: use {{${name}}}.`;
   const inside = fieldOf(shape.item, part) === null ? "…" : `{{${part}}}`;
-  return `${what}: write {{#each ${name}}}${inside}{{/each}}.`;
+  return `${what}: use {{#each ${name}}}${inside}{{/each}}.`;
 }
 
 /** True if other templates, which see a whole event, have the field. */

@@ -19,11 +19,11 @@ export type Escaping = (typeof escapings)[ContentType];
 export function rawRefusal(escaping: Escaping): { readonly code: TemplateProblemCode; readonly message: string } | null {
   switch (escaping) {
     case "json":
-      return { code: "TemplateJson", message: "{{{x}}} is not allowed in JSON: write {{x}} in quotes, or {{json x}}." };
+      return { code: "TemplateJson", message: "{{{x}}} is not allowed in JSON: use {{x}} in quotes, or {{json x}}." };
     case "url":
-      return { code: "TemplateUnsupported", message: "{{{x}}} is not allowed in a URL or a form: write {{x}}." };
+      return { code: "TemplateUnsupported", message: "{{{x}}} is not allowed in a URL or a form: use {{x}}." };
     case "markdown":
-      return { code: "TemplateUnsupported", message: "{{{x}}} is not allowed in Markdown that GitHub shows: write {{x}}." };
+      return { code: "TemplateUnsupported", message: "{{{x}}} is not allowed in Markdown: use {{x}}." };
     case "text":
       return null;
   }

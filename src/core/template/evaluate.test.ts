@@ -186,12 +186,12 @@ describe("hostile templates and data", () => {
 
 describe("JSON", () => {
   test.each([
-    ['{"a": {{{s}}}}', "TemplateJson line 1, column 7: {{{x}}} is not allowed in JSON: write {{x}} in quotes, or {{json x}}."],
-    ['{"a": "{{&s}}"}', "TemplateJson line 1, column 8: {{{x}}} is not allowed in JSON: write {{x}} in quotes, or {{json x}}."],
-    ['{"a": {{s}}}', 'TemplateJson line 1, column 7: Text in JSON needs quotes: write "{{x}}" or {{json x}}.'],
+    ['{"a": {{{s}}}}', "TemplateJson line 1, column 7: {{{x}}} is not allowed in JSON: use {{x}} in quotes, or {{json x}}."],
+    ['{"a": "{{&s}}"}', "TemplateJson line 1, column 8: {{{x}}} is not allowed in JSON: use {{x}} in quotes, or {{json x}}."],
+    ['{"a": {{s}}}', 'TemplateJson line 1, column 7: Strings in JSON must be quoted: use "{{x}}" or {{json x}}.'],
     [
       '{"a": "{{json s}}"}',
-      "TemplateJson line 1, column 8: json writes quotes of its own: use it without quotes around it, or leave json out.",
+      "TemplateJson line 1, column 8: The json helper adds its own quotes: remove the surrounding quotes, or remove json.",
     ],
     ['{"a": {{n}} {{n}}}', /^TemplateJson line 1, column 1: The rendered template is not JSON: /],
     ['{"a": {{n}}} {}', /^TemplateJson line 1, column 1: The rendered template is not JSON: /],

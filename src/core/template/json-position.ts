@@ -28,6 +28,6 @@ export function isSameJsonPosition(a: JsonPosition, b: JsonPosition): boolean {
 export function jsonRefusal(position: JsonPosition, value: "text" | "json" | "number"): string | null {
   if (position.isEscaped) return "There is a backslash before this {{. Remove the backslash.";
   if (position.isInString)
-    return value === "json" ? "json writes quotes of its own: use it without quotes around it, or leave json out." : null;
-  return value === "text" ? 'Text in JSON needs quotes: write "{{x}}" or {{json x}}.' : null;
+    return value === "json" ? "The json helper adds its own quotes: remove the surrounding quotes, or remove json." : null;
+  return value === "text" ? 'Strings in JSON must be quoted: use "{{x}}" or {{json x}}.' : null;
 }

@@ -113,9 +113,9 @@ function syntaxProblem(error: unknown): TemplateProblem {
 
 function syntaxText(text: string): string {
   const got = /got '(\w+)'/.exec(text)?.[1];
-  if (got === "EOF") return "The template ends too early: a {{#block}} without its {{/block}}, or a {{ without its }}.";
+  if (got === "EOF") return "Unexpected end of template: a {{#block}} without its {{/block}}, or a {{ without its }}.";
   if (got === "INVALID" || /Lexical error/.test(text))
-    return "This character is not allowed here. Names with other characters are written [in brackets].";
+    return "This character is not allowed here. Put names that contain special characters [in brackets].";
   if (got === "OPEN_ENDBLOCK") return "A {{/block}} has no matching {{#block}}.";
   return "This is not valid Handlebars. Check the syntax here, and that each {{ has its }}.";
 }

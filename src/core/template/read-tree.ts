@@ -31,10 +31,10 @@ export function readTree(tree: hbs.AST.Program, mask: string): ParsedTemplate {
 type Call = Pick<hbs.AST.MustacheStatement, "path" | "params" | "hash" | "loc">;
 
 const unsupported: Readonly<Record<string, string>> = {
-  PartialStatement: "Partials ({{> name}}) are not supported. Write the text here.",
-  PartialBlockStatement: "Partials ({{#> name}}) are not supported. Write the text here.",
-  Decorator: "Decorators ({{* name}}) are not supported. Leave it out.",
-  DecoratorBlock: "Inline partials and decorators ({{#* name}}) are not supported. Leave it out.",
+  PartialStatement: "Partials ({{> name}}) are not supported. Inline the text instead.",
+  PartialBlockStatement: "Partials ({{#> name}}) are not supported. Inline the text instead.",
+  Decorator: "Decorators ({{* name}}) are not supported. Remove them.",
+  DecoratorBlock: "Inline partials and decorators ({{#* name}}) are not supported. Remove them.",
 };
 
 class Reader {
@@ -80,7 +80,7 @@ class Reader {
       return this.#refuse(
         block,
         "TemplateUnsupported",
-        "Raw blocks ({{{{name}}}}) are not supported. Write \\{{ for a literal {{.",
+        "Raw blocks ({{{{name}}}}) are not supported. Use \\{{ for a literal {{.",
       );
     }
     if ((block.program as { blockParams?: unknown } | undefined)?.blockParams !== undefined) {
@@ -118,7 +118,7 @@ class Reader {
       return parameters && { kind: "call", helper: name, parameters, position: positionOf(call) };
     }
     if (isBlockName(name)) {
-      this.#refuse(call, "TemplateArguments", `${name} is a block: write {{#${name} …}} … {{/${name}}}.`);
+      this.#refuse(call, "TemplateArguments", `${name} is a block: use {{#${name} …}} … {{/${name}}}.`);
       return null;
     }
     if (!isHelperCall) return path;
@@ -207,16 +207,16 @@ function isHelperName(name: string): name is HelperName {
 }
 
 function notABlock(name: string): [TemplateProblemCode, string] {
-  if (isHelperName(name)) return ["TemplateArguments", `${name} is not a block: write {{${name} …}}.`];
+  if (isHelperName(name)) return ["TemplateArguments", `${name} is not a block: use {{${name} …}}.`];
   const meant = nearest(name, blockNames);
-  const hint = meant === null ? `Write {{#if ${name}}}, {{#each ${name}}} or {{#with ${name}}}.` : `Did you mean {{#${meant}}}?`;
-  return ["TemplateUnknownHelper", `There is no block "${name}". ${hint}`];
+  const hint = meant === null ? `Use {{#if ${name}}}, {{#each ${name}}} or {{#with ${name}}}.` : `Did you mean {{#${meant}}}?`;
+  return ["TemplateUnknownHelper", `Unknown block "${name}". ${hint}`];
 }
 
 function unknownHelper(name: string): string {
   const meant = nearest(name, helperNames);
   const hint = meant === null ? `Allowed: ${helperNames.join(", ")}.` : `Did you mean "${meant}"?`;
-  return `There is no helper "${name}". ${hint}`;
+  return `Unknown helper "${name}". ${hint}`;
 }
 
 function includeZeroHint(name: BlockName): string {

@@ -24,7 +24,7 @@ describe("check", () => {
   test.each(["events: [GitRepoReady]", "when: 'true'", "unchanged: skip", "order: latest"])("refuses %s in it", (field) => {
     const [name] = field.split(":");
     expect(toldOf(notification(`{ name: h, ${field}, history: {} }`))).toContain(
-      `UnusedField spec.destinations[1].${name}: A history gets every event in order, so it takes no ${name}. Remove it`,
+      `UnusedField spec.destinations[1].${name}: A history destination receives every event in order, so it does not support ${name}. Remove it`,
     );
   });
 
@@ -57,7 +57,7 @@ describe("of two Notifications", () => {
     expect(problems).toMatchObject([
       {
         notification: { name: "second" },
-        problem: { code: "ContextConflict", message: expect.stringContaining("writes the history already") },
+        problem: { code: "ContextConflict", message: expect.stringContaining("already writes the history") },
       },
     ]);
   });

@@ -34,7 +34,7 @@ const ofFilter = (when: string, events: readonly string[]) => warningsOf(hook({ 
 test.each([
   ["cluster-filter", [/:7:.*no cluster, so the filter fails.*target.name == "NAME".*BundleFailed.*bundle and cluster events/]],
   ["empty-fields", [/:10:.*app is always empty/, /:10:.*cluster is always empty/, /\$\{summary\} is sent.*\{\{summary\}\}/]],
-  ["glob-in-filter", [/:7:25: .*Write app.name.startsWith\("shop-"\)/]],
+  ["glob-in-filter", [/:7:25: .*Use app.name.startsWith\("shop-"\)/]],
 ])("%s.yaml stays valid, and gets its warnings", async (name, warnings) => {
   const said = await warningsIn(resolve(import.meta.dirname, `typed/${name}.yaml`));
   expect(said).toEqual(warnings.map((it) => expect.stringMatching(it) as string));
@@ -44,16 +44,20 @@ describe("a field in a filter", () => {
   test.each([
     ['cluster["name"] == "lisbon"', ["GitRepoReady"], "no cluster, so the filter fails"],
     ['["a", "b"].exists(it, it == cluster.name)', ["AppFailed"], "no cluster, so the filter fails"],
-    [`has(cluster.name) && ${lisbon}`, ["AppFailed"], "no cluster, so they never pass"],
+    [`has(cluster.name) && ${lisbon}`, ["AppFailed"], "no cluster, so they never match the filter"],
     [`cluster == null || ${lisbon}`, ["AppFailed"], "not filtered by cluster"],
-    [lisbon, mixed, "fails on them: GitRepoReady. Write cluster == null ||"],
+    [lisbon, mixed, "fails on them: GitRepoReady. Use cluster == null ||"],
     [`gitRepo.name == "shop" && ${lisbon}`, mixed, "fails on them: GitRepoReady."],
     [`cluster != null || ${lisbon}`, mixed, "fails on them: GitRepoReady."],
     [`cluster.name != "" && ${lisbon}`, mixed, "fails on them: GitRepoReady."],
     [`${lisbon} && bundle.name == "a"`, mixed, "no cluster"],
     ['bundle.name == "a"', ["GitRepoFailed"], "List BundleFailed in events"],
-    ['gitRepo.labels["team"] == "a"', [...mixed, "ClusterOffline"], "no gitRepo, so they never pass: ClusterOffline."],
-    ['app.name == "a" && harm == "down"', ["AppFailed", "GitRepoFailed"], "never pass: GitRepoFailed."],
+    [
+      'gitRepo.labels["team"] == "a"',
+      [...mixed, "ClusterOffline"],
+      "no gitRepo, so they never match the filter: ClusterOffline.",
+    ],
+    ['app.name == "a" && harm == "down"', ["AppFailed", "GitRepoFailed"], "never match the filter: GitRepoFailed."],
     ['pullRequests.exists(it, it.author == "ada")', ["BundleFailed"], "no pullRequests"],
     ["rollout.clusters.failed > 1", ["BundleFailed"], "no rollout.clusters"],
     ['rollout.failure.kind == "job"', ["GitRepoReady", "GitRepoFailed"], "fails on them: GitRepoReady."],
@@ -116,7 +120,7 @@ describe("a pattern in a filter", () => {
     ['type == "App*"', 'type.startsWith("App")'],
   ])("%s gets one warning, and %s none", async (typed, advised) => {
     const of = (when: string) => warningsOf({ ...hook({ when, events: ["AppFailed"], webhook: { url } }), ...inProd({}) });
-    expect(await of(typed)).toEqual(saying(`Write ${advised}`));
+    expect(await of(typed)).toEqual(saying(`Use ${advised}`));
     expect(await of(advised)).toEqual([]);
   });
 
@@ -138,9 +142,9 @@ describe("a template", () => {
     ["{{#each pullRequests}}{{../app.name}}{{/each}}", "app is always empty"],
     ["{{#with gitRepo}}{{@root.harm}}{{/with}}", "harm is always empty"],
     ["{{#with rollout}}{{failure.message}}{{/with}}", "rollout.failure is always empty"],
-    ["${HOME} ${ gitRepo.name } ${summary}", "write {{gitRepo.name}}"],
-    ["$(commit)", "write {{commit}}"],
-    ["{rollout}", "write {{json rollout}}"],
+    ["${HOME} ${ gitRepo.name } ${summary}", "use {{gitRepo.name}}"],
+    ["$(commit)", "use {{commit}}"],
+    ["{rollout}", "use {{json rollout}}"],
   ])("%s gets one warning", async (body, warning) => {
     expect(await warningsOf(hook({ events: ["GitRepoReady"], webhook: template(body) }))).toEqual(saying(warning));
   });

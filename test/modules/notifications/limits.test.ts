@@ -22,7 +22,7 @@ test("check gives one error for a limit, and compares nothing", async () => {
   const text = range(51).map((it) => JSON.stringify(objectOf(`o${it + 10}`, forShop)));
   const { stdout, exitCode } = await runCommand(check, ["-"], text.join("\n---\n"));
   expect([exitCode, stdout.trim().split("\n")]).toEqual([1, [expect.stringContaining(refusal)]]);
-  expect(stdout).toMatch(/^-:101:.*spec\.gitRepos.*Give each its own gitRepos.*TooMany/);
+  expect(stdout).toMatch(/^-:101:.*spec\.gitRepos.*Set different gitRepos in each.*TooMany/);
 });
 
 test("run rejects only the newcomer, in its own namespace, and takes it when there is room", () => {

@@ -31,21 +31,21 @@ async function checked(lines: readonly string[]) {
 }
 
 test.each([
-  [["when: stage == “prod”"], /^-:8:22: .*“ is a curly quote. Write straight quotes/],
+  [["when: stage == “prod”"], /^-:8:22: .*“ is a curly quote. Use straight quotes/],
   [["when: stage == ‘prod’"], /‘ is a curly quote/],
-  [['when: stage == "prod" and app.name != "legacy"'], /^-:8:29: .*Write && for "and"/],
-  [['when: app.name == "a and b" OR production'], /Write \|\| for "OR"/],
-  [["when: not production"], /Write ! for "not"/],
-  [['when: stage not in ["dev"]'], /Write !\(a in b\)/],
-  [['when: stage = "prod"'], /^-:8:19: .*Write == for "="/],
-  [['when: stage === "prod"'], /Write == for "==="/],
-  [['when: stage !== "prod"'], /Write != for "!=="/],
-  [['when: stage =~ "prod.*"'], /Write a.matches/],
-  [["when: production & endsFailure"], /Write && for "&"/],
+  [['when: stage == "prod" and app.name != "legacy"'], /^-:8:29: .*Use && instead of "and"/],
+  [['when: app.name == "a and b" OR production'], /Use \|\| instead of "OR"/],
+  [["when: not production"], /Use ! instead of "not"/],
+  [['when: stage not in ["dev"]'], /Use !\(a in b\)/],
+  [['when: stage = "prod"'], /^-:8:19: .*Use == instead of "="/],
+  [['when: stage === "prod"'], /Use == instead of "==="/],
+  [['when: stage !== "prod"'], /Use != instead of "!=="/],
+  [['when: stage =~ "prod.*"'], /Use a.matches/],
+  [["when: production & endsFailure"], /Use && instead of "&"/],
   [["when: !endsFailure"], /^-:8:13: YAML reads "!" as a tag.*in quotes/],
   [['when: !(stage == "dev")'], /^-:8:13: YAML reads "!" as a tag/],
   [["webhook:", "  preset: slack-api", "  channel: #deploys"], /^-:10:18: "#" begins a comment.*in quotes/],
-  [["webhook: { preset: slack, url: { name: slack, key: url } }"], /write urlSecretRef in place of url/],
+  [["webhook: { preset: slack, url: { name: slack, key: url } }"], /use urlSecretRef instead of url/],
 ])("%j is refused, with the remedy", async (lines, remedy) => {
   expect(await checked(lines)).toEqual({ exitCode: 1, said: [expect.stringMatching(remedy)] });
 });
@@ -55,20 +55,26 @@ test.each([
   [['when: type == "Failed"'], /Did you mean "GitRepoFailed", "BundleFailed" or "AppFailed"\?/],
   [['when: rollout.phase in ["ready", "broken"]'], /never "broken". Use "deploying", "ready", "failed" or "removed"/],
   [['when: rollout.failure.kind != "Job"'], /rollout.failure.kind is never "Job"/],
-  [['when: type == "AppDeploying"'], /false for each event of the destination: AppDeployed, /],
-  [['when: app.namespace == "payments"', "events: [GitRepoFailed]"], /never pass: GitRepoFailed. List AppFailed in events/],
+  [['when: type == "AppDeploying"'], /false for every event of the destination: AppDeployed, /],
+  [
+    ['when: app.namespace == "payments"', "events: [GitRepoFailed]"],
+    /never match the filter: GitRepoFailed. List AppFailed in events/,
+  ],
   [['when: app.name != "legacy"', "webhook: { url: https://example.com }"], /are not filtered by app: GitRepoReady, /],
-  [['when: harm == "down"', "events: [AppFailed, ClusterOffline]"], /never pass: ClusterOffline. Filter these by cluster/],
-  [['when: app.name == "shop"', "github: { commitStatus: {} }"], /never pass: .*Filter these by gitRepo/],
+  [
+    ['when: harm == "down"', "events: [AppFailed, ClusterOffline]"],
+    /never match the filter: ClusterOffline. Filter these events by cluster/,
+  ],
+  [['when: app.name == "shop"', "github: { commitStatus: {} }"], /never match the filter: .*Filter these events by gitRepo/],
   [["when: ! production"], /YAML reads "!" as a tag/],
   [["when: !endsFailure && production"], /YAML reads "!" as a tag/],
-  [[slack.replace("preset: slack", "preset: slack, mentions: { sre: S0123456789 }")], /Write mentionGroup: "S0123456789"/],
-  [[slack.replace("preset: slack", 'preset: discord, mentions: { oncall: "1" }')], /Write mentionGroup: "1"/],
+  [[slack.replace("preset: slack", "preset: slack, mentions: { sre: S0123456789 }")], /Set mentionGroup: "S0123456789"/],
+  [[slack.replace("preset: slack", 'preset: discord, mentions: { oncall: "1" }')], /Set mentionGroup: "1"/],
   [
     ["webhook: { preset: pagerduty, urlSecretRef: { name: pagerduty, key: routingKey } }"],
-    /needs auth.body.*Remove urlSecretRef/,
+    /requires auth.body.*Remove urlSecretRef/,
   ],
-  [["webhook: { preset: pagerduty, url: https://events.eu.pagerduty.com/v2/enqueue }"], /needs auth.body/],
+  [["webhook: { preset: pagerduty, url: https://events.eu.pagerduty.com/v2/enqueue }"], /requires auth.body/],
 ])("%j stays valid, and gets a warning", async (lines, warning) => {
   expect(await checked(lines)).toEqual({ exitCode: 0, said: [expect.stringMatching(warning)] });
 });

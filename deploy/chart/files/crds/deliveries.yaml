@@ -59,7 +59,7 @@ spec:
                         - Notification
                         - ClusterNotification
                     namespace:
-                      description: '"" for a ClusterNotification.'
+                      description: Namespace of the Notification; "" for a ClusterNotification.
                       type: string
                       maxLength: 253
                     name:
@@ -75,22 +75,22 @@ spec:
                   type: string
                   maxLength: 253
                 part:
-                  description: The number of this part. A part holds at most 80 KiB; more streams go into another part.
+                  description: Index of this part. A part holds at most 80 KiB; additional streams are stored in another part.
                   type: integer
                   minimum: 0
                   maximum: 9007199254740991
                 pending:
-                  description: Streams with messages still to send.
+                  description: Streams with pending messages.
                   type: integer
                   minimum: 0
                   maximum: 9007199254740991
                 failing:
-                  description: Streams that cannot send their messages.
+                  description: Streams whose delivery is failing.
                   type: integer
                   minimum: 0
                   maximum: 9007199254740991
                 abandoned:
-                  description: "Messages of these streams that were given up: retried for 72 h, or dropped from a full queue."
+                  description: Number of messages that were abandoned after 72 hours of retries, or dropped from a full queue.
                   type: integer
                   minimum: 0
                   maximum: 9007199254740991
@@ -100,16 +100,15 @@ spec:
                   minimum: 0
                   maximum: 9007199254740991
                 lastSentTime:
-                  description: When the last message was sent, ISO 8601; "" if none was sent.
+                  description: Time of the last delivery (ISO 8601); "" if there was none.
                   type: string
                   maxLength: 40
                 lastError:
-                  description: The error of one failing stream; "" if no stream fails.
+                  description: Error of one failing stream, or "".
                   type: string
                   maxLength: 32768
                 streams:
-                  description: "One JSON string for each stream: what its receiver is known to have seen, what it may have seen, and what is still
-                    to be sent."
+                  description: One JSON string per stream, with its confirmed, unconfirmed and pending messages.
                   type: array
                   maxItems: 1000
                   items:

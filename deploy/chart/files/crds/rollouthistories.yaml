@@ -20,7 +20,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: What one GitRepo runs on one target, and its last rollouts. Only Signalman writes it.
+          description: The current deployment and recent rollouts of one GitRepo on one target. Only Signalman writes it.
           required:
             - spec
           properties:

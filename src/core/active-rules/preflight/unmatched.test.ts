@@ -25,19 +25,19 @@ test.each([
     "Signalman's own namespace",
     "signalman/chat",
     hook,
-    /^NothingSelected: .*signalman has none. Apply it in the namespace of your GitRepos/,
+    /^NothingSelected: .*signalman has no GitRepos. Apply it in the namespace of your GitRepos/,
   ],
   [
     "a typo",
     "fleet-default/chat",
     `${hook}\ngitRepos: { names: [shopp] }`,
-    /^NothingSelected: .*Did you mean "shop"\? GitRepos that exist: shop.$/,
+    /^NothingSelected: .*Did you mean "shop"\? Existing GitRepos: shop.$/,
   ],
   [
     "a label that no GitRepo has",
     "/chat",
     `${hook}\ngitRepos: { selector: { matchLabels: { team: a } } }`,
-    /^NothingSelected: .*exist: shop.$/,
+    /^NothingSelected: .*Existing GitRepos: shop.$/,
   ],
   [
     "another spelling of a label",
@@ -49,7 +49,7 @@ test.each([
     "a ClusterGroup that does not exist",
     "/chat",
     `${hook}\n${targets("{ clusterGroup: prod }")}`,
-    /^EmptyTarget: .*needs a ClusterGroup "prod"/,
+    /^EmptyTarget: .*ClusterGroup "prod" must exist/,
   ],
   ["a typo in a cluster", "/chat", `${hook}\n${targets("{ clusterName: lisboa }")}`, /^EmptyTarget: .*Did you mean "lisbon"/],
   [

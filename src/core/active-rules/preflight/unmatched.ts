@@ -55,11 +55,11 @@ function nothingSelected(own: Notification, visible: readonly GitRepoRecord[], h
   const problem = (path: Problem["path"], text: string) => ({
     code: "NothingSelected",
     path,
-    message: `It selects no GitRepo: ${text}`,
+    message: `No GitRepo is selected: ${text}`,
   });
   if (identity.kind === "Notification" && visible.length === 0) {
     const remedy = "Apply it in the namespace of your GitRepos, such as fleet-default.";
-    return problem([], `a Notification is about its own namespace, and ${identity.namespace} has none. ${remedy}`);
+    return problem([], `a Notification applies only to its own namespace, and ${identity.namespace} has no GitRepos. ${remedy}`);
   }
   const named = hasHints ? visible.filter((it) => mayName(own, it.namespace)) : [];
   const names = [...new Set(named.filter((it) => sourceKindOf(it.name) === "GitRepo").map((it) => it.name))].sort();
@@ -68,10 +68,10 @@ function nothingSelected(own: Notification, visible: readonly GitRepoRecord[], h
     .find((it) => !spec.gitRepos?.names?.includes(it));
   const hints = [
     ...(meant === undefined ? [] : [`Did you mean ${printable(meant)}?`]),
-    ...(names.length === 0 ? [] : [`GitRepos that exist: ${listNames(names, 0, namesShownMax)}.`]),
+    ...(names.length === 0 ? [] : [`Existing GitRepos: ${listNames(names, 0, namesShownMax)}.`]),
     ...(names.length === 0 && named.length > 0 && spec.helmOps === undefined ? ['To select HelmOps, add "helmOps: {}".'] : []),
   ];
-  return problem(["spec", "gitRepos"], ["none matches.", ...hints].join(" "));
+  return problem(["spec", "gitRepos"], ["nothing matches spec.gitRepos.", ...hints].join(" "));
 }
 
 const namesShownMax = 8;
@@ -101,7 +101,7 @@ function emptyTargets(
     .map(({ name, match, index }) => ({
       code: "EmptyTarget",
       path: ["spec", "targets", index, "match"],
-      message: `The target ${printable(name)} matches no cluster. ${hintFor(match, named)}Correct its match, or remove it.`,
+      message: `The target ${printable(name)} matches no cluster. ${hintFor(match, named)}Fix its match field, or remove the target.`,
     }));
 }
 
@@ -125,7 +125,7 @@ function hintFor({ clusterName, clusterGroup, clusterSelector }: ClusterMatch, c
   });
   return [
     meant === null || meant === clusterName ? "" : `Did you mean ${printable(meant)}? `,
-    clusterGroup === undefined ? "" : `It needs a ClusterGroup ${printable(clusterGroup)} that has clusters. `,
+    clusterGroup === undefined ? "" : `The ClusterGroup ${printable(clusterGroup)} must exist and contain clusters. `,
     ...labels,
   ].join("");
 }

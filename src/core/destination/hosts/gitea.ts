@@ -10,5 +10,5 @@ export const gitea = tokenHost({
   kinds: { commitStatus, pullRequestComment },
   apiPath: "/api/v1",
   exampleUrl: "https://gitea.example.com",
-  token: "A token with the scopes write:repository, write:issue and read:user. Its user needs write access to the repository.",
+  token: "Token with the write:repository, write:issue and read:user scopes. Its user needs write access to the repository.",
 });

@@ -8,17 +8,15 @@ const authKinds = ["tokenSecretRef", "appSecretRef"] as const;
 export function gitHubAuthSchema(secret: SecretSchema) {
   const fields = {
     tokenSecretRef: secret.describe("A GitHub token."),
-    appSecretRef: secretWithoutKey(secret).describe("Another GitHub App: a Secret with the keys appId and privateKey (PEM)."),
+    appSecretRef: secretWithoutKey(secret).describe("Secret with the appId and privateKey (PEM) of a GitHub App."),
   };
   return checked(z.strictObject(fields).partial(), {
     complain: (auth) => complainOfChoice(auth, { code: "InvalidAuth", owner: "auth", choices: authKinds }),
     cel: [
       {
         rule: "has(self.tokenSecretRef) != has(self.appSecretRef)",
-        message: "exactly one of tokenSecretRef and appSecretRef is needed",
+        message: "exactly one of tokenSecretRef and appSecretRef is required",
       },
     ],
-  }).describe(
-    "Credentials to use instead of Signalman's own GitHub App or token. Exactly one of tokenSecretRef and appSecretRef.",
-  );
+  }).describe("Credentials to use instead of Signalman's GitHub App or token. Set either tokenSecretRef or appSecretRef.");
 }

@@ -17,9 +17,9 @@ export const github: Host = {
   hasOwnAccount: true,
   apiUrlSchema: apiUrlSchema(
     "GitHub",
-    "https://github.example.com/api/v3 for a GHES, https://api.github.com for github.com",
+    "https://github.example.com/api/v3 for GitHub Enterprise Server, or https://api.github.com for github.com",
   ).describe(
-    "The API URL of a GitHub other than Signalman's own, like https://github.example.com/api/v3 for a GHES. Needs auth. Only GitRepos with a repository on that GitHub are reported to it.",
+    "API URL of another GitHub instance, such as https://github.example.com/api/v3 for GitHub Enterprise Server. Requires auth. Only repositories on that instance receive reports.",
   ),
   authSchema: gitHubAuthSchema,
   siteOf: siteOfApi,

@@ -7,7 +7,7 @@ import { tokenHost } from "./token-host.ts";
 /** The head of a merge request gets no status, because that would add or change a pipeline of the merged branch. */
 const statusSchema = commitStatus.schema
   .omit({ pullRequestHeads: true })
-  .describe("A commit status. It is a job in the commit's pipeline, so a failed rollout fails that pipeline.");
+  .describe("Sets a commit status. It appears as a job in the commit's pipeline, so a failed rollout fails that pipeline.");
 
 export const gitlab = tokenHost({
   title: "GitLab",
@@ -25,5 +25,5 @@ export const gitlab = tokenHost({
   },
   apiPath: "/api/v4",
   exampleUrl: "https://gitlab.com",
-  token: "A token with the scope api. On a protected branch its role must be allowed to merge or push, usually Maintainer.",
+  token: "Token with the api scope. On a protected branch, its role must be allowed to merge or push (usually Maintainer).",
 });

@@ -17,9 +17,9 @@ export function tokenHost({ apiPath, exampleUrl, token, ...host }: TokenHost): H
     ...host,
     hasOwnAccount: false,
     apiUrlSchema: apiUrlSchema(title, exampleUrl).describe(
-      `The address of the ${title}, like ${exampleUrl}, with or without ${apiPath}. Required. Only repositories on that host are reported to it.`,
+      `URL of the ${title} instance, such as ${exampleUrl}, with or without ${apiPath}. Required. Only repositories on that host receive reports.`,
     ),
-    authSchema: (secret) => z.strictObject({ tokenSecretRef: secret.describe(token) }).describe("The credentials. Required."),
+    authSchema: (secret) => z.strictObject({ tokenSecretRef: secret.describe(token) }).describe("Credentials. Required."),
     siteOf(written) {
       const { href, hostname } = new URL(written);
       const base = href.replace(/\/+$/, "");

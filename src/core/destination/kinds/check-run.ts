@@ -19,10 +19,10 @@ const schema = z
     detailsUrl: statusUrlSchema
       .optional()
       .describe(
-        "The URL of the check's Details link: http or https. The part after the host may be a template. Default: the check's own page on GitHub.",
+        "HTTP(S) URL of the Details link. The part after the host can be a template. Default: the check's page on GitHub.",
       ),
   })
-  .describe("A check run on the commit that is deployed, with a page about its clusters and errors. Needs a GitHub App.");
+  .describe("Creates a check run on the deployed commit, listing clusters and errors. Requires a GitHub App.");
 
 export const checkRun: HostKind<typeof schema, CheckRunConfig> = {
   schema,

@@ -41,52 +41,52 @@ const schema = z
       // A rendered name is used as a template again (`written` below), so it must not contain "{{". A backslash could make one.
       pattern: "^[^\\\\]*[^\\\\\\s][^\\\\]*$",
       code: "MissingField",
-      allowed: "the name of a status, or a template of it. Write one without a backslash",
+      allowed: "a valid status name or template. Use a non-blank name without backslashes",
       complain: (value) => templateComplaints(value, { contentType: "text/plain", shape: streamShape })[0] ?? null,
     })
       .optional()
       .describe(
-        "The name of the status. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default: fleet/<namespace>/<gitrepo>, or fleet/<namespace>@<branch> for a group, followed by target.name in brackets. SIGNALMAN_NAME, if set, is added as a prefix.",
+        "Name of the status. Can be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default: `fleet/<namespace>/<gitrepo>`, or `fleet/<namespace>@<branch>` for a group, followed by target.name in parentheses. SIGNALMAN_NAME, if set, is added as a prefix.",
       ),
     description: text({
       max: statusDescriptionSourceMax,
       pattern: "\\S",
       code: "MissingField",
-      allowed: "a string, or a template of it",
+      allowed: "a valid description. Use non-blank text or a template",
       complain: (value) => templateComplaints(value, { contentType: "text/plain", shape: statusShape })[0] ?? null,
     })
       .optional()
       .describe(
-        "The text of the status: a template, cut to 140 characters. It can also use status.state and status.description (the default text). Commits that a later commit replaced keep the default text.",
+        "Template for the status text, truncated to 140 characters. Can also use status.state and status.description (the default text). Replaced commits keep the default text.",
       ),
     group: z
       .enum(["gitRepo", "repository"])
       .optional()
       .describe(
-        "repository makes one status for all GitRepos of the namespace that follow the same branch of the repository. It succeeds when all of them are deployed. Default gitRepo.",
+        "repository combines the namespace's GitRepos that track the same repository and branch into one status, which succeeds when all are deployed. Default: gitRepo.",
       ),
     scope: statusScopeSchema,
     healthyFor: durationText({ minMs: 1_000, maxMs: 720 * 3_600_000 })
       .optional()
       .describe(
-        "The soak time, which makes the status a gate: it succeeds once the commit has run healthy on every cluster for this long, such as 30m or 3d. Its default name is gate/<namespace>/<gitrepo>.",
+        "Soak time, such as 30m or 3d. Makes the status a gate, which succeeds once the commit has been healthy on every cluster for this long. A gate's default name is `gate/<namespace>/<gitrepo>`.",
       ),
     unreadyGrace: durationText({ minMs: 0, maxMs: 3_600_000 })
       .optional()
       .describe(
-        "For a gate: resources that are not ready for less than this, as when an autoscaler adds a Pod, only pause the soak time. Errors and crash loops get no grace. Default 0s: they restart it at once.",
+        "Grace period for a gate. Resources that are not ready for less than this (for example, during autoscaling) pause the soak time instead of restarting it. Does not apply to errors or crash loops. Default: 0s.",
       ),
     pullRequestHeads: z
       .boolean()
       .optional()
-      .describe("Also put the final status on the head commits of the pull requests that came in with the commit. Default true."),
+      .describe("Also sets the final status on the head commits of the pull requests included in the rollout. Default: true."),
     targetUrl: statusUrlSchema
       .optional()
       .describe(
-        "The URL that the status links to: http or https. The part after the host may be a template; inserted values are percent-encoded. Default: the board, or else the pull request or the commit.",
+        "HTTP(S) URL that the status links to. The part after the host can be a template; inserted values are percent-encoded. Default: the board if available, otherwise the pull request or commit.",
       ),
   })
-  .describe("A commit status on the commit that is deployed.");
+  .describe("Sets a commit status on the deployed commit.");
 
 export const commitStatus: HostKind<typeof schema, CommitStatusConfig> = {
   schema,

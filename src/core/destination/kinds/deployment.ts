@@ -24,32 +24,24 @@ const schema = z
     environment: text({
       max: limits.environmentMax,
       code: "MissingField",
-      allowed: "the name of an environment, or a template of it",
+      allowed: "a valid environment name or template",
       complain: (value) => templateComplaints(value, { contentType: "text/plain" })[0] ?? null,
     })
       .optional()
       .describe(
-        "The environment's name; may be a template. Default: fleet/<namespace>/<gitrepo>, followed by target.name in brackets. Deployments with the same name share one environment on GitHub.",
+        "Environment name. Can be a template. Default: `fleet/<namespace>/<gitrepo>`, followed by target.name in parentheses. Deployments with the same name share one GitHub environment.",
       ),
     environmentUrl: environmentUrlSchema
       .optional()
-      .describe(
-        "The URL of the View deployment link: http or https. May be a template; inserted values are percent-encoded. Default: no link.",
-      ),
-    logUrl: statusUrlSchema
-      .optional()
-      .describe("The URL of the deployment's log: http or https. The part after the host may be a template. Default: no link."),
+      .describe("HTTP(S) URL of the View deployment link. Can be a template; inserted values are percent-encoded."),
+    logUrl: statusUrlSchema.optional().describe("HTTP(S) URL of the deployment log. The part after the host can be a template."),
     production: z
       .boolean()
       .optional()
-      .describe(
-        "Whether this is a production environment. Default: GitHub assumes true only for the environment named production.",
-      ),
-    transient: z.boolean().optional().describe("Whether the environment is temporary, like a preview. Default false."),
+      .describe("Whether this is a production environment. Default: true only for the environment named production."),
+    transient: z.boolean().optional().describe("Whether the environment is temporary, such as a preview. Default: false."),
   })
-  .describe(
-    "A GitHub deployment for each rollout, with statuses that follow its progress. It merges nothing and waits for no checks.",
-  );
+  .describe("Creates a GitHub deployment for each rollout and updates its status. Does not auto-merge or wait for checks.");
 
 export const deployment: HostKind<typeof schema, DeploymentConfig> = {
   schema,

@@ -19,15 +19,15 @@ const schema = z
       max: 255,
       pattern: "^([-A-Za-z0-9_./ ]|\\{\\{[^{}]*\\}\\})+$",
       code: "InvalidName",
-      allowed: 'the name of an environment, or a template of it. Use letters, digits, spaces, "-", "_", "." and "/"',
+      allowed: 'a valid environment name or template. Use letters, digits, spaces, "-", "_", "." and "/"',
       complain: (value) => templateComplaints(value, { contentType: "text/plain", shape: streamShape })[0] ?? null,
     })
       .optional()
       .describe(
-        "The environment's name. May be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default: <namespace>.<gitrepo>, followed by a dot and target.name. SIGNALMAN_NAME, if set, is added as a prefix.",
+        "Environment name. Can be a template that uses only gitRepo.namespace, gitRepo.name and target.name. Default: `<namespace>.<gitrepo>`, followed by a dot and target.name. SIGNALMAN_NAME, if set, is added as a prefix.",
       ),
   })
-  .describe("A deployment for each rollout, in an environment for each GitRepo and stage. It touches no pipeline.");
+  .describe("Creates a deployment for each rollout, with one environment per GitRepo and stage. Does not affect pipelines.");
 
 /**
  * Deployments that cannot hold Signalman's own data, as on GitLab. Only the environment shows which stream made a deployment, so

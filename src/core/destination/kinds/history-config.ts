@@ -10,7 +10,7 @@ export interface HistoryConfig {
 export const historySchema = z
   .strictObject({})
   .describe(
-    "Keeps what each GitRepo runs on each stage, and its last rollouts, in a RolloutHistory. It has no fields, and takes none of events, when, unchanged and order.",
+    "Records the current deployment and recent rollouts of each GitRepo and stage in a RolloutHistory. Has no fields. Cannot be combined with events, when, unchanged or order.",
   );
 
 export const historyEvents = [...hostEvents, "GitRepoDegraded", "GitRepoRemoved"] as const satisfies readonly EventType[];

@@ -26,7 +26,7 @@ const sourceRepository = text({
   max: 255,
   pattern: "^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)+$",
   code: "InvalidName",
-  allowed: 'the path of a repository. Write it without the host, like "acme/cart"',
+  allowed: 'a valid repository path. Omit the host, for example "acme/cart"',
 });
 
 const schema = z
@@ -35,34 +35,34 @@ const schema = z
       max: limits.templateSourceMax,
       pattern: "\\S",
       code: "MissingField",
-      allowed: "a text in Markdown, or a template of it",
+      allowed: "a valid comment body. Use non-blank Markdown or a template",
       complain: (value) => templateComplaints(value, { contentType: gitHubMarkdown, shape: commentShape })[0] ?? null,
     })
       .optional()
       .describe(
-        "The text of the comment: a Markdown template over pullRequest and rows, the same for all targets. Inserted values are escaped. Default: the verdict, the errors and a table of the rows.",
+        "Markdown template for the comment, shared by all targets. Can use pullRequest and rows; inserted values are escaped. Default: the outcome, the errors and a status table.",
       ),
     announceFailures: z
       .boolean()
       .optional()
       .describe(
-        "If the pull request's own change fails or is rolled back after the comment was written, add one short comment that mentions its author. An edit notifies nobody. That comment is edited when the failure ends. Default: false.",
+        "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the first comment was posted. (Editing a comment does not notify anyone.) The additional comment is updated on recovery. Default: false.",
       ),
     cherryPicks: z
       .boolean()
       .optional()
-      .describe("Also report to the pull request from which a commit was copied by git cherry-pick -x. Default: false."),
+      .describe("Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."),
     previews: z
       .boolean()
       .optional()
-      .describe("Also comment on the open pull requests of the branch that a GitRepo follows. Default: false."),
-    sources: mapOf(dnsLabel("the name of a source"), sourceRepository, { max: sourcesMax })
+      .describe("Also comments on open pull requests from the branch that a GitRepo tracks. Default: false."),
+    sources: mapOf(dnsLabel("a valid source name"), sourceRepository, { max: sourcesMax })
       .optional()
       .describe(
-        "Also comment on the pull requests of applications. Maps a name to a repository on the same host, like cart: acme/cart. The label source.signalman.dev/cart in fleet.yaml then gives the full SHA that a bundle deploys. Default: none.",
+        "Application repositories on the same host whose pull requests also receive comments, such as cart: acme/cart. Set the label source.signalman.dev/cart in fleet.yaml to the full SHA that the bundle deploys.",
       ),
   })
-  .describe("One comment on each pull request that a rollout brings in. The comment is edited as the state changes.");
+  .describe("Posts one comment on each pull request in a rollout, and updates it as the state changes.");
 
 export const pullRequestComment: HostKind<typeof schema, PullRequestCommentConfig> = {
   schema,

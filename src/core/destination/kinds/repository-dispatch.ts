@@ -21,9 +21,9 @@ const schema = z
       allowed: 'a valid name. Use letters, digits, "-", "_" and "."; a workflow lists it in `on.repository_dispatch.types`',
     })
       .optional()
-      .describe("The event type that a workflow lists in `on.repository_dispatch.types`. Default fleet."),
+      .describe("Event type to list in the workflow's `on.repository_dispatch.types`. Default: fleet."),
   })
-  .describe("Starts GitHub Actions workflows of the repository; `github.event.client_payload` is the event.");
+  .describe("Triggers GitHub Actions workflows in the repository. `github.event.client_payload` contains the event.");
 
 export const repositoryDispatch: HostKind<typeof schema, RepositoryDispatchConfig> = {
   schema,

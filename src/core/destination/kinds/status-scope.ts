@@ -5,5 +5,5 @@ export const statusScopeSchema = z
   .enum(["gitRepo", "apps"])
   .optional()
   .describe(
-    "apps gives each commit the outcome of the apps that it changed, as a comment does for a pull request. gitRepo gives it the outcome of all apps of the GitRepo. A gate, a group, and a destination that leaves out GitRepoDeploying, GitRepoReady or GitRepoFailed are always about the whole. Default gitRepo.",
+    "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps. Default: gitRepo.",
   );

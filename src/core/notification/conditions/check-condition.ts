@@ -45,7 +45,7 @@ export function checkCondition(
     parsed = parseCondition(source);
   } catch (error) {
     const slip = slipIn(source);
-    if (slip !== null) return [{ code: "ConditionSyntax", ...slip, message: `This is not CEL. ${slip.message}` }];
+    if (slip !== null) return [{ code: "ConditionSyntax", ...slip, message: `Invalid CEL. ${slip.message}` }];
     return [syntaxProblem(error instanceof Error ? error.message : "", example)];
   }
   const checker = new Checker(parsed, { source, root });
@@ -161,7 +161,7 @@ class Checker {
       this.add(
         "ConditionUnknownField",
         expression,
-        `There is no function "${name}". Use a CEL function: size, startsWith, matches, exists, …`,
+        `Unknown function "${name}". Use a CEL function: size, startsWith, matches, exists, …`,
       );
     }
     const complaint = operandComplaint(name, { target: owner, args: shapes });
@@ -180,14 +180,15 @@ class Checker {
 
   #needBoolean(expression: Expression, shape: ValueShape | null): void {
     if (shape === null || shape.kind === "boolean") return;
-    this.add("ConditionType", expression, `This is ${aKind(shape)}, not true or false. Compare it with something.`);
+    this.add("ConditionType", expression, `This is ${aKind(shape)}, not a boolean. Use a comparison.`);
   }
 
   #needPattern(expression: Expression): void {
     const { exprKind } = expression;
     const constant = exprKind.case === "constExpr" ? exprKind.value.constantKind : undefined;
     if (constant === undefined) {
-      const message = "matches takes only a pattern in quotes, like 'shop-.*'. The cost of a computed pattern cannot be checked.";
+      const message =
+        "matches accepts only a quoted pattern, such as 'shop-.*'. The cost of a computed pattern cannot be checked.";
       this.add("ConditionPattern", expression, message);
     }
     if (constant?.case !== "stringValue") return;
@@ -197,10 +198,10 @@ class Checker {
       this.add(
         "ConditionPattern",
         expression,
-        `With this pattern, the condition's patterns total ${Math.ceil(this.#patternSize).toLocaleString("en")} steps; at most ${patternSizeMax} are allowed. Write smaller numbers in braces, or fewer patterns.`,
+        `With this pattern, the condition's patterns total ${Math.ceil(this.#patternSize).toLocaleString("en")} steps; at most ${patternSizeMax} are allowed. Use smaller repetition counts or fewer patterns.`,
       );
     } else if (!isPattern(constant.value)) {
-      this.add("ConditionSyntax", expression, "This is not a valid pattern. Use RE2 syntax, like 'shop-.*'.");
+      this.add("ConditionSyntax", expression, "Invalid pattern. Use RE2 syntax, such as 'shop-.*'.");
     }
   }
 
@@ -250,11 +251,11 @@ function constantShape(kind: string | undefined): ValueShape | null {
 
 function unknownName(name: string, root: Root): string {
   const [only = ""] = root.keys();
-  return `There is no "${name}" here. Write ${only}.${name} for a field of the ${only}.`;
+  return `Unknown variable "${name}". Use ${only}.${name} to read a field of the ${only}.`;
 }
 
 function unknownField(name: string, { shape, before }: { shape: ValueShape; before: string }): string {
-  const what = `There is no field "${before}${name}".`;
+  const what = `Unknown field "${before}${name}".`;
   const names = shape.kind === "object" ? fieldNames(shape) : [];
   const near = nearest(name, names);
   if (near !== null) return `${what} Did you mean "${before}${near}"?`;
@@ -263,7 +264,7 @@ function unknownField(name: string, { shape, before }: { shape: ValueShape; befo
   if (shape.kind !== "object") {
     const owner = before.replace(/\.$/, "");
     const remedy = shape.kind === "list" ? `${owner}.exists(it, …) or size(${owner})` : owner;
-    return `${what} "${owner}" is ${aKind(shape)}: write ${remedy}.`;
+    return `${what} "${owner}" is ${aKind(shape)}: use ${remedy}.`;
   }
   return `${what} Allowed: ${names.join(", ")}.`;
 }
@@ -279,6 +280,6 @@ function nameOf({ exprKind }: Expression): string {
 function syntaxProblem(text: string, example: string): ConditionProblem {
   const [, line = "1", column = "1", what = ""] = /<input>:(\d+):(\d+): ([^]*)$/.exec(text) ?? [];
   const detail = what === "" ? text : what;
-  const message = `This is not CEL: ${detail.split("\n", 1)[0] ?? ""}. Write ${example}.`;
+  const message = `Invalid CEL: ${detail.split("\n", 1)[0] ?? ""}. Use ${example}.`;
   return { code: "ConditionSyntax", line: Number(line), column: Number(column), message };
 }

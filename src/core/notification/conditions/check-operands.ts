@@ -18,15 +18,16 @@ const addable: Kinds = ["number", "text", "list"];
 export function operandComplaint(name: string, { target, args }: Operands): string {
   const [one = null, other = null] = args;
   const sign = arithmetic[name];
-  if (sign !== undefined) return typeMismatch([one, other], ["number"], `${sign} is for numbers`);
+  if (sign !== undefined) return typeMismatch([one, other], ["number"], `${sign} requires numbers`);
   if (name === "_+_") {
     if (one !== null && other !== null && one.kind !== other.kind)
       return `This adds ${aKind(one)} and ${aKind(other)}. Add values of the same type.`;
-    return typeMismatch([one, other], addable, "+ is for numbers, strings and lists");
+    return typeMismatch([one, other], addable, "+ requires numbers, strings or lists");
   }
-  if (name === "@in") return typeMismatch([other], ["list", "object"], '"in" needs a list or an object on its right');
-  if (ofTexts.has(name)) return typeMismatch([target, one], ["text"], `${name} is for strings`);
-  if (name === "size") return typeMismatch([target ?? one], ["text", "list", "object"], "size is for strings, lists and objects");
+  if (name === "@in") return typeMismatch([other], ["list", "object"], '"in" requires a list or an object as its right operand');
+  if (ofTexts.has(name)) return typeMismatch([target, one], ["text"], `${name} requires strings`);
+  if (name === "size")
+    return typeMismatch([target ?? one], ["text", "list", "object"], "size requires a string, a list or an object");
   return "";
 }
 

@@ -104,10 +104,10 @@ describe("when", () => {
   });
 
   test.each([
-    ["one that is not a constant", 'gitRepo.name.matches(gitRepo.branch + ".*")', "matches takes only a pattern in quotes"],
+    ["one that is not a constant", 'gitRepo.name.matches(gitRepo.branch + ".*")', "matches accepts only a quoted pattern"],
     ["repetitions after each other", `summary.matches("${".{0,999}".repeat(100)}")`, "at most 500 are allowed"],
     ["repetitions inside of each other", 'summary.matches("((a{9}){9}){9}")', "total 1,091 steps"],
-    ["several together", oredTimes('summary.matches("a{0,200}")', 3), "Write smaller numbers in braces, or fewer patterns"],
+    ["several together", oredTimes('summary.matches("a{0,200}")', 3), "Use smaller repetition counts or fewer patterns"],
   ])("patterns are judged before they are compiled: %s", (_, source, what) => {
     expect(checkCondition(source)).toMatchObject([
       { code: "ConditionPattern", message: expect.stringContaining(what) as string },
@@ -120,21 +120,19 @@ describe("when", () => {
         code: "ConditionUnknownField",
         line: 2,
         column: 10,
-        message: 'There is no field "gitRepo.nam". Did you mean "gitRepo.name"?',
+        message: 'Unknown field "gitRepo.nam". Did you mean "gitRepo.name"?',
       },
     ]);
   });
 
   test("a field of a value without fields: the error says what to write", () => {
-    expect(checkCondition('commit.sha == ""')[0]?.message).toContain('"commit" is a string: write commit.');
+    expect(checkCondition('commit.sha == ""')[0]?.message).toContain('"commit" is a string: use commit.');
     expect(checkCondition("pullRequests.length > 0")[0]?.message).toContain("or size(pullRequests).");
   });
 
   test("a macro's variable is known only inside the macro, and its fields are checked", () => {
     expect(checkCondition("pullRequests.exists(p, p.titel == '')")[0]?.message).toContain('Did you mean "p.title"');
-    expect(checkCondition("pullRequests.exists(p, p.title == '') && p.title == ''")[0]?.message).toContain(
-      'There is no field "p"',
-    );
+    expect(checkCondition("pullRequests.exists(p, p.title == '') && p.title == ''")[0]?.message).toContain('Unknown field "p"');
   });
 
   test("checking never throws, and a condition that passes gives a result", () => {

@@ -52,8 +52,8 @@ export function patternWarning(comparison: Comparison): string {
   const method = methodFor(comparison);
   const call = operator === "@in" ? `exists(it, it.${method})` : method;
   const instead = `${operator === "_!=_" ? "!" : ""}${read.spelling}.${call}`;
-  const quoting = operator === "_!=_" ? ", and put the whole expression in quotes" : "";
-  return `${printable(text)} is plain text here, not a pattern, so it never matches ${read.spelling}. Write ${instead}${quoting}.`;
+  const quoting = operator === "_!=_" ? ", and quote the entire expression" : "";
+  return `${printable(text)} is a literal string here, not a pattern, so it never matches ${read.spelling}. Use ${instead}${quoting}.`;
 }
 
 function methodFor({ operator, text }: Comparison): string {

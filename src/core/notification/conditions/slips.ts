@@ -2,15 +2,15 @@ import { positionAt, type TextPosition } from "../../template/syntax.ts";
 
 /** What people write who know another language, or who copy from a document. The parser names the wrong place for most of it. */
 const slips: readonly (readonly [RegExp, (found: string) => string])[] = [
-  [/[“”„‘’«»]/, (found) => `${found} is a curly quote. Write straight quotes, like "prod".`],
-  [/(?<![\w.])and\b/i, (found) => `Write && for "${found}".`],
-  [/(?<![\w.])or\b/i, (found) => `Write || for "${found}".`],
-  [/(?<![\w.])not\s+in\b/i, (found) => `Write !(a in b) for "${found}".`],
-  [/(?<![\w.])not\b(?!\s+in\b)/i, (found) => `Write ! for "${found}", and put the whole expression in quotes.`],
-  [/=~/, () => `Write a.matches("pattern") for "=~".`],
-  [/(?<![=!<>])(?:===|=)(?![=~])/, (found) => `Write == for "${found}".`],
-  [/!==|<>/, (found) => `Write != for "${found}".`],
-  [/(?<!&)&(?!&)|(?<!\|)\|(?!\|)/, (found) => `Write ${found}${found} for "${found}".`],
+  [/[“”„‘’«»]/, (found) => `${found} is a curly quote. Use straight quotes, as in "prod".`],
+  [/(?<![\w.])and\b/i, (found) => `Use && instead of "${found}".`],
+  [/(?<![\w.])or\b/i, (found) => `Use || instead of "${found}".`],
+  [/(?<![\w.])not\s+in\b/i, (found) => `Use !(a in b) instead of "${found}".`],
+  [/(?<![\w.])not\b(?!\s+in\b)/i, (found) => `Use ! instead of "${found}", and quote the entire expression.`],
+  [/=~/, () => `Use a.matches("pattern") instead of "=~".`],
+  [/(?<![=!<>])(?:===|=)(?![=~])/, (found) => `Use == instead of "${found}".`],
+  [/!==|<>/, (found) => `Use != instead of "${found}".`],
+  [/(?<!&)&(?!&)|(?<!\|)\|(?!\|)/, (found) => `Use ${found}${found} instead of "${found}".`],
 ];
 
 /** The first such slip in an expression that does not parse, with its remedy; null if it has none. */

@@ -23,7 +23,7 @@ export function otherEvents(when: string, events: readonly EventType[]): readonl
   const condition = compileCondition(when);
   // In CEL, a missing field is an error only if the result needs it. So "no" holds for every event with these fields.
   if (events.some((type) => condition.ask({ type }).kind !== "no")) return [];
-  const message = `This is false for each event of the destination: ${events.join(", ")}. Add the event that you mean to events.`;
+  const message = `This expression is false for every event of the destination: ${events.join(", ")}. Add the intended event to events.`;
   return [{ code: "IdleFilter", message }];
 }
 
@@ -89,7 +89,7 @@ function effectsOf(trial: Trial): Readonly<Record<string, readonly EventType[]>>
   const lost = isOfFollowUp ? [] : refused.filter(isOverlooked);
   return {
     "the filter fails on them": fields.isNull ? asked.filter(fails) : [],
-    "they never pass": refused.length === wanted.length ? refused : lost,
+    "they never match the filter": refused.length === wanted.length ? refused : lost,
     [`they are not filtered by ${name}`]: isUseless ? lacking : [],
   };
 }
@@ -128,16 +128,16 @@ const counterparts: readonly (readonly EventType[])[] = [
 function remedyFor({ wanted, allowed, fields, name }: Trial, idle: readonly EventType[]): string {
   const has = (type: EventType) => fields.events.includes(type);
   if (fields.isNull && wanted.some(has))
-    return `Write ${name} == null || (…) to send them, or ${name} != null && (…) to leave them out.`;
+    return `Use ${name} == null || (…) to include them, or ${name} != null && (…) to exclude them.`;
   const alike = counterparts.filter((row) => row.some((it) => idle.includes(it)));
   const instead = [...new Set(alike.flatMap((row) => row.find((it) => has(it) && allowed.includes(it)) ?? []))].join(", ");
   if (name === "cluster") {
     const byTarget =
-      'To filter these by a cluster, add { name: NAME, match: { clusterName: NAME } } to spec.targets, and write target.name == "NAME".';
+      'To filter these events by cluster, add { name: NAME, match: { clusterName: NAME } } to spec.targets, and use target.name == "NAME".';
     return instead === "" ? byTarget : `${byTarget} Or list ${instead} in events instead.`;
   }
   const other = idle.every((it) => it.startsWith("Cluster")) ? "cluster" : "gitRepo";
   return instead === ""
-    ? `Filter these by ${other} instead, in a destination of their own.`
+    ? `Filter these events by ${other} instead, in a separate destination.`
     : `List ${instead} in events instead, or filter by ${other}.`;
 }

@@ -12,12 +12,12 @@ export interface WantedResult {
 export const wantedResults = {
   condition: {
     kinds: ["boolean"],
-    remedy: "not true or false. Compare it with something.",
-    example: "a comparison, like rollout.clusters.total > 1",
+    remedy: "not a boolean. Use a comparison.",
+    example: "a comparison, such as rollout.clusters.total > 1",
   },
   value: {
     kinds: ["text", "number"],
-    remedy: "not a string or a number. Name one field, like answer.id.",
-    example: "a field of the answer without braces, like answer.id",
+    remedy: "not a string or a number. Select a single field, such as answer.id.",
+    example: "a response field without braces, such as answer.id",
   },
 } as const satisfies Readonly<Record<string, WantedResult>>;

@@ -103,12 +103,12 @@ export function conflictOf(rule: Rule, { winner, gitRepo: { namespace, name }, p
   const where = other === null ? "" : ` for GitRepo ${other.namespace}/${other.name} of the same repository`;
   const field = other?.namespace === namespace ? "gitRepo.name" : "gitRepo.namespace and gitRepo.name";
   const remedy = isAmongTargets
-    ? "Put {{target.name}} into the context, so that each target has its own."
-    : `${other === null ? "Keep one of them" : `Put ${field} into the context`}, or select other GitRepos.`;
+    ? "Add {{target.name}} to the context to make it unique for each target."
+    : `${other === null ? "Keep one of them" : `Add ${field} to the context`}, or select other GitRepos.`;
   const writer = isAmongTargets ? "" : `${nameOf(authorOf(winner))}, `;
   const message =
-    `Destination "${rule.destination}"${ofTarget(rule)} is not sent for GitRepo ${namespace}/${name}: ${writer}destination ` +
-    `"${winner.destination}"${ofTarget(winner)} writes ${nameOfPlace(winner, place)} already${where}. ${remedy}${other === null ? overrideHint(rule, winner) : ""}`;
+    `Destination "${rule.destination}"${ofTarget(rule)} is skipped for GitRepo ${namespace}/${name}: ${writer}destination ` +
+    `"${winner.destination}"${ofTarget(winner)} already writes ${nameOfPlace(winner, place)}${where}. ${remedy}${other === null ? overrideHint(rule, winner) : ""}`;
   return {
     notification: placeOfProblem(rule).notification,
     problem: { code: "ContextConflict", path: ["spec", "destinations"], message },
@@ -122,7 +122,7 @@ export function conflictOf(rule: Rule, { winner, gitRepo: { namespace, name }, p
  */
 function overrideHint({ notification: own }: Rule, { notification, destination, isFinal }: Rule): string {
   if (isFinal || own.kind !== "Notification" || notification.kind !== "ClusterNotification") return "";
-  return ` To override it, write "overrides: ${notification.name}" and name the destination "${destination}".`;
+  return ` To override it, set "overrides: ${notification.name}" and name the destination "${destination}".`;
 }
 
 /** True if the Notification has targets, and this rule is for the clusters that none of them claims. */
@@ -132,7 +132,7 @@ function isOutsideTargets({ target, targets }: Rule): boolean {
 
 function ofTarget(rule: Rule): string {
   if (rule.target !== "") return ` of target "${rule.target}"`;
-  return isOutsideTargets(rule) ? " of the clusters outside of all targets" : "";
+  return isOutsideTargets(rule) ? " of the unnamed target" : "";
 }
 
 /** Negative if the first argument has priority. */

@@ -55,7 +55,7 @@ function ofPager({ spec: { targets = [] } }: Notification, whole: WrittenDestina
   );
   if (!isUnfiltered || targets.length === 0 || hasSettings) return [];
   const message =
-    `Unlike Fleet's, "targets" is no filter: this destination also pages for the clusters outside of all targets. ` +
+    `Unlike in Fleet, "targets" is not a filter: this destination also pages for clusters that match no target. ` +
     'Add "when: production", or move the destination into a target.';
   return [{ code: "TargetsDoNotFilter", message }];
 }

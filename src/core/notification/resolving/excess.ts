@@ -46,7 +46,7 @@ function quotasOf(own: Notification): readonly Quota[] {
   const where = isClusterWide(own)
     ? ""
     : ` in ${identity.namespace === "" ? "one namespace" : `namespace ${identity.namespace}`}`;
-  const remedy = "Delete some, or let one select several GitRepos by a label or a pattern.";
+  const remedy = "Delete some, or use a label selector or name pattern to select several GitRepos in one.";
   const key = scopeOf(identity);
   const ofNamespace = {
     key,
@@ -61,7 +61,7 @@ function quotasOf(own: Notification): readonly Quota[] {
     max: limits.equalOverridesMax,
     path: ["spec", "gitRepos"],
     what: `overrides of "${familyNameOf(own)}" for the same GitRepos${where}`,
-    remedy: "Only one of them applies. Give each its own gitRepos, or delete the others.",
+    remedy: "Only one of them applies. Set different gitRepos in each, or delete the others.",
   };
   return [ofNamespace, ofSelection];
 }

@@ -19,7 +19,7 @@ export function attemptsOnFinal(upper: Notification, lower: Notification): reado
   const owner = `ClusterNotification ${upper.identity.name}`;
   const inPlace = (written: Omit<WrittenTarget, "name">, path: Problem["path"]): Omit<Problem, "code">[] => [
     ...(written.destinations ?? []).flatMap(({ name }, index) => {
-      const message = `Destination "${name}" is final in ${owner}, so this entry has no effect. Remove it, or ask the platform team for the change.`;
+      const message = `Destination "${name}" is final in ${owner}, so this entry has no effect. Remove it, or ask the platform team to make the change.`;
       return names.has(name) ? [{ path: [...path, "destinations", index], message }] : [];
     }),
     ...sharedFields
@@ -27,8 +27,8 @@ export function attemptsOnFinal(upper: Notification, lower: Notification): reado
       .map((field) => ({
         path: [...path, field],
         message:
-          `${field} applies only to the other destinations: ${owner} has made ${[...names].map((it) => `"${it}"`).join(", ")} final. ` +
-          "Remove the field, or ask the platform team to move what is final to a ClusterNotification of its own.",
+          `${field} applies only to the other destinations: ${owner} marks ${[...names].map((it) => `"${it}"`).join(", ")} as final. ` +
+          "Remove the field, or ask the platform team to move the final destinations to a separate ClusterNotification.",
       })),
   ];
   return [

@@ -16,6 +16,6 @@ export function unreportedHelmOps({ spec }: Notification, above: readonly Writte
   const written = levels.flatMap((it) => [it, ...(it.targets ?? [])]).flatMap((it) => it.destinations ?? []);
   if (written.some((it) => it.webhook !== undefined || it.history !== undefined)) return [];
   const message =
-    "HelmOps are reported only to webhooks and the history, because a chart has no commit. Add such a destination, or remove helmOps.";
+    "HelmOps are reported only to webhook and history destinations, because a chart has no commit. Add such a destination, or remove helmOps.";
   return [{ code: "UnusedField", path: ["spec", "helmOps"], message }];
 }

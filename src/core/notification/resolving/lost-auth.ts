@@ -26,7 +26,7 @@ export function lostAuthOf(own: Notification, all: readonly Notification[]): rea
     if (lost === undefined || finalNames.has(name)) return [];
     const message =
       `Destination "${name}" does not inherit ${lost}.auth, because this entry changes the request that the credentials were ` +
-      `given for. If the receiver needs them, write ${lost}.auth here too.`;
+      `configured for. If the receiver requires them, set ${lost}.auth here too.`;
     return [{ code: "AuthNotInherited", path: [...path, lost], message }];
   });
 }

@@ -22,14 +22,15 @@ export function unknownDefault(
   const problem = (message: string) => [{ code: "NothingToOverride", path: ["spec", "overrides"], message }];
   const broken = findByName(invalid, [name]).filter((it) => isVisibleIn(namespace, it));
   if (defaults.some((it) => it.identity.name === name) && broken.every((it) => it.kind === "Notification")) return [];
-  if (broken.length > 0) return problem(`"${name}" is invalid, so this override waits. Fix that one: its status says how.`);
+  if (broken.length > 0)
+    return problem(`"${name}" is invalid, so this override is not in effect. See the status of that object for the error.`);
   const override = visible.find((it) => it.identity.name === name);
-  if (override !== undefined) return problem(`"${name}" is an override itself. Write overrides: ${familyNameOf(override)}.`);
+  if (override !== undefined) return problem(`"${name}" is itself an override. Set overrides: ${familyNameOf(override)}.`);
   // A tenant must not learn the names of ClusterNotifications that are for other namespaces.
   const known = findDefaults(valid, namespace).filter((it) => coversNamespace(it, namespace));
   const near = nearest(name, known.map(familyNameOf));
-  const remedy = near === null ? "Write the name of one, or remove overrides." : `Did you mean "${near}"?`;
-  return problem(`No ClusterNotification, and no Notification of this namespace, is called "${name}". ${remedy}`);
+  const remedy = near === null ? "Specify an existing name, or remove overrides." : `Did you mean "${near}"?`;
+  return problem(`There is no ClusterNotification, or Notification in this namespace, named "${name}". ${remedy}`);
 }
 
 /** The warning for a Notification whose `spec.overrides` is its own name. It works as a default, so it stays in force. */
@@ -39,8 +40,8 @@ export function findSelfReference(own: Notification, { valid, invalid, isComplet
   const named = [...findNamed(valid, namespace, name).map((it) => it.identity), ...findByName(invalid, [name])];
   if (named.some((it) => it.kind === "ClusterNotification")) return [];
   const message =
-    `"${name}" is this Notification's own name, and no ClusterNotification${isComplete ? "" : " in these files"} has it. ` +
-    "So it overrides nothing, and sends beside the others. Write the name of the one to override, or remove overrides.";
+    `"${name}" is this Notification's own name, and no ClusterNotification${isComplete ? "" : " in these files"} has that name. ` +
+    "It overrides nothing, and its messages are sent in addition to those of other Notifications. Specify the object to override, or remove overrides.";
   return [{ code: "NothingToOverride", path: ["spec", "overrides"], message }];
 }
 
@@ -59,7 +60,9 @@ export function familyProblems(
 /** Both sides hear of a conflict. For the winner it is only a warning, because all its messages are sent. */
 function conflictsAmong([winner, ...losers]: readonly Notification[], selected: string): readonly NotificationProblem[] {
   if (winner === undefined) return [];
-  const reason = hasOwnName(winner) ? "its name comes first in the alphabet" : "it has the name of what it overrides";
+  const reason = hasOwnName(winner)
+    ? "its name is first in alphabetical order"
+    : "it has the same name as the object that it overrides";
   return losers.flatMap(({ identity: loser }): NotificationProblem[] => {
     const message =
       `${nameOf(winner.identity)} and ${nameOf(loser)} both override "${familyNameOf(winner)}" for ${selected}. ` +

@@ -66,14 +66,14 @@ test("what a preset lacks or cannot use is named, and makes no rule", () => {
   ].map((it) => resolved(it));
   expect(all.flatMap((it) => it.rules)).toEqual([]);
   expect(all.flatMap((it) => it.problems).join("\n")).toMatchInlineSnapshot(`
-    "webhook.url: A webhook needs a url. Add webhook.url, or webhook.urlSecretRef. No ClusterNotification "deployments" has a destination "d" to inherit from.
-    webhook.channel: Preset slack cannot choose a channel. Remove channel, or use "slack-api", "slack-one-message" or "mattermost-one-message".
-    webhook.auth: Preset slack-api needs auth.bearer. Write auth: { bearer: { secretRef: { name: slack, key: token } } }.
-    webhook.channel: Preset slack-api needs a channel. Add it in quotes, like channel: "#deploys".
-    webhook.auth: Preset pagerduty needs auth.body. Write auth: { body: { secretRef: { name: pagerduty, key: routingKey } } }.
-    events[1]: Preset pagerduty reports failing apps, and cannot report GitRepoBehind. Give that event a destination of its own.
-    webhook.remember: GET makes nothing to follow up. Write method: POST, or remove remember and followUp.
-    webhook.auth.body.field: auth.body needs the name of its field. Add it, like field: routing_key."
+    "webhook.url: A webhook requires a url. Add webhook.url, or webhook.urlSecretRef. No ClusterNotification "deployments" has a destination "d" to inherit from.
+    webhook.channel: Preset slack does not support setting a channel. Remove channel, or use "slack-api", "slack-one-message" or "mattermost-one-message".
+    webhook.auth: Preset slack-api requires auth.bearer. Set auth: { bearer: { secretRef: { name: slack, key: token } } }.
+    webhook.channel: Preset slack-api requires a channel. Add it in quotes, for example channel: "#deploys".
+    webhook.auth: Preset pagerduty requires auth.body. Set auth: { body: { secretRef: { name: pagerduty, key: routingKey } } }.
+    events[1]: Preset pagerduty reports failing apps, and cannot report GitRepoBehind. Use a separate destination for that event.
+    webhook.remember: GET requests cannot have follow-ups. Set method: POST, or remove remember and followUp.
+    webhook.auth.body.field: auth.body requires a field name. Add it, for example field: routing_key."
   `);
 });
 

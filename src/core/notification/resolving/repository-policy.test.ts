@@ -99,8 +99,8 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
     expect(resolution.rulesOf(theirs).problems.map(({ problem }) => `${problem.code}: ${problem.message}`))
       .toMatchInlineSnapshot(`
         [
-          "RepositoryNotAllowed: Destination "status" is not sent for GitRepo team-a/shop: namespace team-a may not report to acme/shop on GitHub. Signalman's administrator can allow it with team-a=acme/shop in the chart's value repositoryPolicy, or with --repository-policy team-a=acme/shop.",
-          "RepositoryNotAllowed: Destination "pr" is not sent for GitRepo team-a/shop: namespace team-a may not report to acme/shop on GitHub. Signalman's administrator can allow it with team-a=acme/shop:comments in the chart's value repositoryPolicy, or with --repository-policy team-a=acme/shop:comments.",
+          "RepositoryNotAllowed: Destination "status" is skipped for GitRepo team-a/shop: namespace team-a is not allowed to report to acme/shop on GitHub. Signalman's administrator can allow it with team-a=acme/shop in the repositoryPolicy chart value, or with --repository-policy team-a=acme/shop.",
+          "RepositoryNotAllowed: Destination "pr" is skipped for GitRepo team-a/shop: namespace team-a is not allowed to report to acme/shop on GitHub. Signalman's administrator can allow it with team-a=acme/shop:comments in the repositoryPolicy chart value, or with --repository-policy team-a=acme/shop:comments.",
         ]
       `);
   });
@@ -121,7 +121,9 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
       const { rules, problems } = resolveRules([all], { policy }).rulesOf(gitRepo({ namespace }));
       expect(rules.map((it) => it.config.type)).toEqual(["pullRequestComment"]);
       expect(problems).toHaveLength(4);
-      expect(problems[0]?.problem.message).toMatch(/may only comment in acme\/shop on GitHub\. .* [a-z-]+=acme\/shop\.$/);
+      expect(problems[0]?.problem.message).toMatch(
+        /is only allowed to comment in acme\/shop on GitHub\. .* [a-z-]+=acme\/shop\.$/,
+      );
     }
   });
 

@@ -136,7 +136,7 @@ export function grantText({ namespace, host, repository, only }: RepositoryGrant
 export function proposeGrant({ repository, ...others }: RepositoryGrant): string {
   const grant = grantText({ ...others, repository: repository.replaceAll(/[^\w./~*-]/g, "?") });
   const flag = shellCommand([{ "--repository-policy": grant }]);
-  return `Signalman's administrator can allow it with ${grant} in the chart's value repositoryPolicy, or with ${flag}.`;
+  return `Signalman's administrator can allow it with ${grant} in the repositoryPolicy chart value, or with ${flag}.`;
 }
 
 function isComment({ config }: Rule): boolean {
@@ -149,8 +149,8 @@ function refusal(rule: Rule, { gitRepo, mayComment }: { gitRepo: SelectedGitRepo
   const repository = parseRepository(repo);
   const path = repository === null ? withoutCredentials(repo) : `${repository.owner}/${repository.name}`;
   const message =
-    `Destination "${destination}" is not sent for GitRepo ${namespace}/${name}: namespace ${namespace} ` +
-    `${mayComment ? "may only comment in" : "may not report to"} ${path}${isOnHost(config) ? ` on ${hostTitleOf(account)}` : ""}. ` +
+    `Destination "${destination}" is skipped for GitRepo ${namespace}/${name}: namespace ${namespace} ` +
+    `${mayComment ? "is only allowed to comment in" : "is not allowed to report to"} ${path}${isOnHost(config) ? ` on ${hostTitleOf(account)}` : ""}. ` +
     proposeGrant({ namespace, repository: path, ...(isComment(rule) && { only: "comments" }) });
   return { notification: authorOf(rule), problem: { code: "RepositoryNotAllowed", path: ["spec", "destinations"], message } };
 }

@@ -62,8 +62,8 @@ describe("a context that names another namespace is refused, though that has no 
           code: "ContextNotAllowed",
           path: ["spec", "destinations", 0, "github", "commitStatus", "context"],
           message:
-            'Destination "status" is not sent for GitRepo team-a/shop: the name "gate/fleet-default/shop" belongs to namespace ' +
-            'fleet-default. Remove the name to get the default, or put {{gitRepo.namespace}} in place of "fleet-default".',
+            'Destination "status" is skipped for GitRepo team-a/shop: the name "gate/fleet-default/shop" belongs to namespace ' +
+            'fleet-default. Remove the name to use the default, or use {{gitRepo.namespace}} instead of "fleet-default".',
         },
       },
     ]);

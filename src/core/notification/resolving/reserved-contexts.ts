@@ -36,7 +36,7 @@ export function settleReserved(rules: readonly Rule[], gitRepo: SelectedGitRepo,
     rules: rules.filter((it) => !causes.has(it)),
     problems: [...causes].map(([rule, cause]): NotificationProblem => {
       const { notification, path } = placeOfProblem(rule);
-      const message = `Destination "${rule.destination}" is not sent for GitRepo ${gitRepo.namespace}/${gitRepo.name}: ${cause}`;
+      const message = `Destination "${rule.destination}" is skipped for GitRepo ${gitRepo.namespace}/${gitRepo.name}: ${cause}`;
       return { notification, problem: { code: "ContextNotAllowed", path, message } };
     }),
   };
@@ -60,7 +60,7 @@ function ofAnotherNamespace({ gitRepo, place }: Writer, reservations: Reservatio
     .map((it) => reservedForm.exec(it)?.[1])
     .find((it) => it !== undefined && it !== gitRepo.namespace && hasClaim(it, gitRepo, reservations));
   if (owner === undefined) return "";
-  return `namespace ${owner}. Remove the name to get the default, or put {{gitRepo.namespace}} in place of "${owner}".`;
+  return `namespace ${owner}. Remove the name to use the default, or use {{gitRepo.namespace}} instead of "${owner}".`;
 }
 
 /**
@@ -90,7 +90,7 @@ function ofFinalGate({ rule, gitRepo, place }: Writer, { installation, finalRule
     const named = { ...gitRepo, name };
     const gate = finalRulesOf(named).find((it) => isGate(it) && contextKey(installation, markNameOf(it, named)) === key);
     if (gate !== undefined)
-      return `the final gate "${gate.destination}" of ${nameOf(gate.notification)}. Remove this destination, or give it another context.`;
+      return `the final gate "${gate.destination}" of ${nameOf(gate.notification)}. Remove this destination, or use a different context.`;
   }
   return "";
 }

@@ -71,7 +71,7 @@ interface Levels {
 function ofDestinations(levels: Levels): readonly Problem[] {
   const { source, spec, above } = levels;
   if (above.length === 0 && [spec, ...(spec.targets ?? [])].every((it) => it.destinations === undefined)) {
-    const message = `A Notification needs a destination. Add "destinations". No ${source} has some to inherit.`;
+    const message = `A Notification requires a destination. Add "destinations". No ${source} has destinations to inherit.`;
     return [{ code: "MissingField", path: ["spec", "destinations"], message }];
   }
   return (spec.destinations ?? []).flatMap((written, index) => {
@@ -88,7 +88,7 @@ function ofTargets(levels: Levels): readonly Problem[] {
   return (spec.targets ?? []).flatMap((target, index): readonly Problem[] => {
     const path = ["spec", "targets", index];
     const isClaiming = target.match !== undefined || above.some((it) => targetOf(it, target.name)?.match !== undefined);
-    const message = `A target needs a match. Add clusterName, clusterGroup or clusterSelector. No ${source} has a target "${target.name}" to inherit it from. ${stageHint(target.name)}`;
+    const message = `A target requires a match. Add clusterName, clusterGroup or clusterSelector. No ${source} has a target "${target.name}" to inherit it from. ${stageHint(target.name)}`;
     return [
       ...(isClaiming ? [] : [{ code: "MissingField", path: [...path, "match"], message }]),
       ...(target.destinations ?? []).flatMap((written, place) =>

@@ -131,7 +131,9 @@ targets:
       notification(spec("dev"), { name: "third" }),
     ]).rulesOf(gitRepo());
     expect(rules.map((it) => `${it.notification.name} ${it.target}`)).toEqual(["older prod", "older ", "third dev"]);
-    expect(problems.map((it) => it.problem.message)[0]).toContain('"fleet/fleet-default/shop (prod)" already');
+    expect(problems.map((it) => it.problem.message)[0]).toContain(
+      'already writes the commit status "fleet/fleet-default/shop (prod)"',
+    );
   });
 
   test("a destination needs no url if every target has its own; a target without one is a problem", () => {
@@ -154,11 +156,11 @@ describe("targets that write one context", () => {
   };
 
   test("are both named in the problem, with the part that the context lacks", () => {
-    const writer = 'GitRepo fleet-default/shop: destination "status" of target "dev" writes the commit status "deploy" already.';
-    const remedy = "Put {{target.name}} into the context, so that each target has its own.";
+    const writer = 'GitRepo fleet-default/shop: destination "status" of target "dev" already writes the commit status "deploy".';
+    const remedy = "Add {{target.name}} to the context to make it unique for each target.";
     expect(problemsFor("deploy")).toEqual([
-      `Destination "status" of target "prod" is not sent for ${writer} ${remedy}`,
-      `Destination "status" of the clusters outside of all targets is not sent for ${writer} ${remedy}`,
+      `Destination "status" of target "prod" is skipped for ${writer} ${remedy}`,
+      `Destination "status" of the unnamed target is skipped for ${writer} ${remedy}`,
     ]);
   });
 

@@ -231,7 +231,7 @@ describe("two commit statuses in one context", () => {
         [
           "a-younger",
           "ContextConflict",
-          "Destination "status" is not sent for GitRepo fleet-default/shop: Notification fleet-default/older, destination "status" writes the commit status "fleet/fleet-default/shop" already. Keep one of them, or select other GitRepos.",
+          "Destination "status" is skipped for GitRepo fleet-default/shop: Notification fleet-default/older, destination "status" already writes the commit status "fleet/fleet-default/shop". Keep one of them, or select other GitRepos.",
         ],
       ]
     `);

@@ -42,9 +42,9 @@ function takeTargets(own: Notification, levels: readonly Notification[]): Comple
   const withTargets = (list: readonly WrittenTarget[]) => ({ ...own, spec: { ...own.spec, targets: list } }) as Notification;
   const found =
     levels.length === 0
-      ? `No valid Notification or ClusterNotification is called "${name}".`
-      : `"${name}" has no targets of its own.`;
-  const message = `${found} Write the name of the one that lists the targets, or remove targetsFrom.`;
+      ? `No valid Notification or ClusterNotification is named "${name}".`
+      : `"${name}" does not define any targets.`;
+  const message = `${found} Specify the object that defines the targets, or remove targetsFrom.`;
   const problem = { code: "MissingField", path: ["spec", "targetsFrom"], message };
   return {
     notification: withTargets(targets),

@@ -68,18 +68,18 @@ function complaintAbout(text: string, comparison: Comparing, { stages, isComplet
   const names = stages.map((it) => it.name).filter((it) => it !== "" && mayName(it));
   const missed = stages.filter((it) => isMissed(it, text, comparison) && mayName(it.name)).map((it) => it.name);
   const remedy = stageOf({ target: text }).isProduction
-    ? 'Write "when: production", which holds for every spelling and region. '
+    ? 'Use "when: production", which matches every spelling and region. '
     : "";
   const existing =
     names.length === 0
-      ? "No app has a stage: give the clusters a label such as env: prod."
-      : `Stages that exist: ${names.map((it) => printable(it)).join(", ")}.`;
+      ? "No app has a stage: label the clusters, for example with env: prod."
+      : `Existing stages: ${names.map((it) => printable(it)).join(", ")}.`;
   if (stages.some((it) => it.name === text))
-    return missed.length === 0 ? "" : `${printable(text)} is not the stage ${oneOf(missed)}. ${remedy}${existing}`;
+    return missed.length === 0 ? "" : `${printable(text)} does not match the stage ${oneOf(missed)}. ${remedy}${existing}`;
   const near = missed[0] ?? nearest(text, names);
   if (!isComplete && near === null) return "";
-  const reason = isComplete ? "no app has that stage" : "no stage that is known here has that name";
-  return `stage may never be ${printable(text)}: ${reason}. ${near === null ? "" : `Did you mean "${near}"? `}${remedy}${existing}`;
+  const reason = isComplete ? "no app has that stage" : "no known stage has that name";
+  return `stage might never equal ${printable(text)}: ${reason}. ${near === null ? "" : `Did you mean "${near}"? `}${remedy}${existing}`;
 }
 
 /** True if the stage is `text` in another spelling or with a region, and the filter tells the two apart. */

@@ -33,8 +33,8 @@ test("the warning has the place, the name, the allowed names and the remedy", ()
   expect(
     warnings([notification(pager('target.name == "Prod"') + targets("dev", "prod")), notification(pager(), { name: "b" })]),
   ).toEqual([
-    'spec.destinations[0].when: Line 1, column 16: target.name is never "Prod": no target has that name. Did you mean "prod"? Use a target\'s name ("dev" or "prod"), or write stage == "prod", which also knows the stages that labels and names give.',
-    'spec.destinations[0].when: Line 1, column 16: target.name is never "prod": no target has that name. There are no targets, so it is always "". Add the target, or write stage == "prod", which also knows the stages that labels and names give.',
+    'spec.destinations[0].when: Line 1, column 16: target.name is never "Prod": no target has that name. Did you mean "prod"? Use a target name ("dev" or "prod"), or use stage == "prod", which also matches stages derived from labels and names.',
+    'spec.destinations[0].when: Line 1, column 16: target.name is never "prod": no target has that name. There are no targets, so it is always "". Add the target, or use stage == "prod", which also matches stages derived from labels and names.',
   ]);
 });
 

@@ -72,9 +72,9 @@ function describeFamily(own: Notification, around: Surroundings) {
 
 function remedyFor(text: string, names: readonly string[]): string {
   const near = nearest(text, names);
-  const byStage = `stage == ${printable(near ?? text)}, which also knows the stages that labels and names give.`;
-  if (names.length === 0) return `There are no targets, so it is always "". Add the target, or write ${byStage}`;
-  return `${near === null ? "" : `Did you mean "${near}"? `}Use a target's name (${oneOf(names)}), or write ${byStage}`;
+  const byStage = `stage == ${printable(near ?? text)}, which also matches stages derived from labels and names.`;
+  if (names.length === 0) return `There are no targets, so it is always "". Add the target, or use ${byStage}`;
+  return `${near === null ? "" : `Did you mean "${near}"? `}Use a target name (${oneOf(names)}), or use ${byStage}`;
 }
 
 /** The names of the targets of these Notifications, including `targetsFrom`; null if that source cannot be read. */

@@ -36,11 +36,11 @@ export function withheldSecrets(
 }
 
 function messageOf({ whole, closed, withheld }: Inheritance, owner: string): string {
-  const result = incompletenessOf(whole).length > 0 ? "is not sent" : "is sent without that";
+  const result = incompletenessOf(whole).length > 0 ? "is not sent" : "is sent without those settings";
   return (
     `Destination "${whole.name}" changes ${closed.join(", ")}, so it does not inherit ${withheld.join(", ")} from ClusterNotification ` +
-    `${owner}, and ${result}. Change only when it is sent (events, when, suspend, timing), name Secrets of your own, ` +
-    `or ask the platform team to list the change in the destination's field overridable.`
+    `${owner}, and ${result}. Change only the fields that control when it is sent (events, when, suspend, timing), reference your own Secrets, ` +
+    `or ask the platform team to add the field to the destination's overridable list.`
   );
 }
 

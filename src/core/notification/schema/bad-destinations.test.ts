@@ -6,19 +6,19 @@ test("the error for every bad destination says where, what was found, what is al
   const reported = Object.entries(badDestinations).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
   expect(reported.join("\n\n")).toMatchInlineSnapshot(`
     "# when is empty
-    MissingField spec.destinations[0].when: An empty string is not an expression. Write what must be true of the event, in quotes if it begins with "!".
+    MissingField spec.destinations[0].when: An empty string is not a valid expression. Specify a condition on the event, and quote it if it starts with "!".
 
     # when is no CEL
-    ConditionSyntax spec.destinations[0].when: Line 1, column 24: This is not CEL: found > but expecting end of input. Write a comparison, like rollout.clusters.total > 1.
+    ConditionSyntax spec.destinations[0].when: Line 1, column 24: Invalid CEL: found > but expecting end of input. Use a comparison, such as rollout.clusters.total > 1.
 
     # when with a misspelt field
-    ConditionUnknownField spec.destinations[0].when: Line 1, column 8: There is no field "rollout.cluster". Did you mean "rollout.clusters"?
+    ConditionUnknownField spec.destinations[0].when: Line 1, column 8: Unknown field "rollout.cluster". Did you mean "rollout.clusters"?
 
     # when with a field of nobody
-    ConditionUnknownField spec.destinations[0].when: Line 1, column 1: There is no field "branch". Did you mean "gitRepo.branch"?
+    ConditionUnknownField spec.destinations[0].when: Line 1, column 1: Unknown field "branch". Did you mean "gitRepo.branch"?
 
     # when with a function of nobody
-    ConditionUnknownField spec.destinations[0].when: Line 1, column 13: There is no function "like". Use a CEL function: size, startsWith, matches, exists, …
+    ConditionUnknownField spec.destinations[0].when: Line 1, column 13: Unknown function "like". Use a CEL function: size, startsWith, matches, exists, …
 
     # when that compares a number with a text
     ConditionType spec.destinations[0].when: Line 1, column 24: This compares a number with a string. Compare values of the same type.
@@ -27,67 +27,67 @@ test("the error for every bad destination says where, what was found, what is al
     ConditionType spec.destinations[0].when: Line 1, column 24: This adds a number and a string. Add values of the same type.
 
     # when that divides a text
-    ConditionType spec.destinations[0].when: Line 1, column 14: / is for numbers; this is a string.
+    ConditionType spec.destinations[0].when: Line 1, column 14: / requires numbers; this is a string.
 
     # when that looks into a text
-    ConditionType spec.destinations[0].when: Line 1, column 2: "in" needs a list or an object on its right; this is a string.
+    ConditionType spec.destinations[0].when: Line 1, column 2: "in" requires a list or an object as its right operand; this is a string.
 
     # when with a text's function on a number
-    ConditionType spec.destinations[0].when: Line 1, column 23: startsWith is for strings; this is a number.
+    ConditionType spec.destinations[0].when: Line 1, column 23: startsWith requires strings; this is a number.
 
     # when with the size of a number
-    ConditionType spec.destinations[0].when: Line 1, column 1: size is for strings, lists and objects; this is a number.
+    ConditionType spec.destinations[0].when: Line 1, column 1: size requires a string, a list or an object; this is a number.
 
     # when with a pattern that is none
-    ConditionSyntax spec.destinations[0].when: Line 1, column 22: This is not a valid pattern. Use RE2 syntax, like 'shop-.*'.
+    ConditionSyntax spec.destinations[0].when: Line 1, column 22: Invalid pattern. Use RE2 syntax, such as 'shop-.*'.
 
     # when that is a number
-    ConditionType spec.destinations[0].when: Line 1, column 17: This is a number, not true or false. Compare it with something.
+    ConditionType spec.destinations[0].when: Line 1, column 17: This is a number, not a boolean. Use a comparison.
 
     # when with a macro inside of a macro
     ConditionTooDeep spec.destinations[0].when: Line 1, column 36: exists is nested in another macro. Chain them instead: a.filter(…).exists(…).
 
     # when with 60 brackets
-    ConditionSyntax spec.destinations[0].when: Line 1, column 1: This is not CEL: more than 50 levels of nested brackets. Write a comparison, like rollout.clusters.total > 1.
+    ConditionSyntax spec.destinations[0].when: Line 1, column 1: Invalid CEL: more than 50 levels of nested brackets. Use a comparison, such as rollout.clusters.total > 1.
 
     # when with 1,025 characters
     TooLong spec.destinations[0].when: 1025 characters; at most 1024 are allowed. Shorten it.
 
     # when with a name of JavaScript
-    ConditionUnknownField spec.destinations[0].when: Line 1, column 8: There is no field "gitRepo.constructor". Allowed: namespace, name, uid, repo, branch, revision, owner, repository, labels, project, annotations.
+    ConditionUnknownField spec.destinations[0].when: Line 1, column 8: Unknown field "gitRepo.constructor". Allowed: namespace, name, uid, repo, branch, revision, owner, repository, labels, project, annotations.
 
     # when that is true without quotes
     WrongType spec.destinations[0].when: Found true; expected a string. Put it in quotes.
 
     # when that is a list
-    ConditionType spec.destinations[0].when: Line 1, column 1: This is a list or an object, not true or false. Compare it with something.
+    ConditionType spec.destinations[0].when: Line 1, column 1: This is a list or an object, not a boolean. Use a comparison.
 
     # when with one = too few
-    ConditionSyntax spec.destinations[0].when: Line 1, column 14: This is not CEL. Write == for "=".
+    ConditionSyntax spec.destinations[0].when: Line 1, column 14: Invalid CEL. Use == instead of "=".
 
     # when with and
-    ConditionSyntax spec.destinations[0].when: Line 1, column 21: This is not CEL. Write && for "and".
+    ConditionSyntax spec.destinations[0].when: Line 1, column 21: Invalid CEL. Use && instead of "and".
 
     # a destination's name with a dot
-    InvalidName spec.destinations[0].name: "a.b" is not a valid name. Use lowercase letters, digits and "-", with a letter or digit at both ends.
+    InvalidName spec.destinations[0].name: "a.b" is not a valid name. Use lowercase letters, digits and "-", and start and end with a letter or digit.
 
     # a destination without a type
-    DestinationType spec.destinations[0]: A destination needs exactly one of github, gitea, gitlab, webhook and history. Add one of them. No ClusterNotification "deployments" has a destination "chat" to inherit from.
+    DestinationType spec.destinations[0]: A destination requires exactly one of github, gitea, gitlab, webhook and history. Add one of them. No ClusterNotification "deployments" has a destination "chat" to inherit from.
 
     # github without a type
     DestinationType spec.destinations[0].github: github has none of commitStatus, checkRun, pullRequestComment, deployment and repositoryDispatch. Add one of them.
 
     # two types in github
-    DestinationType spec.destinations[0].github: github has both commitStatus and pullRequestComment. Make one destination for each.
+    DestinationType spec.destinations[0].github: github has both commitStatus and pullRequestComment. Use a separate destination for each.
 
     # github and a webhook
-    DestinationType spec.destinations[0]: github and webhook are both set. Make one destination for each.
+    DestinationType spec.destinations[0]: github and webhook are both set. Use a separate destination for each.
 
     # a commit status that is nothing
-    WrongType spec.destinations[0].github.commitStatus: Found nothing; expected an object. Write {} to set no fields, or remove the field.
+    WrongType spec.destinations[0].github.commitStatus: Found nothing; expected an object. Use {} for an empty object, or remove the field.
 
     # an option that a comment has not
-    UnknownField spec.destinations[0].github.pullRequestComment.text: There is no field "text" here. Allowed: body, announceFailures, cherryPicks, previews, sources.
+    UnknownField spec.destinations[0].github.pullRequestComment.text: Unknown field "text". Allowed: body, announceFailures, cherryPicks, previews, sources.
 
     # announceFailures in quotes
     WrongType spec.destinations[0].github.pullRequestComment.announceFailures: Found "true"; expected true or false. Remove the quotes.
@@ -96,37 +96,37 @@ test("the error for every bad destination says where, what was found, what is al
     WrongType spec.destinations[0].github.pullRequestComment.announceFailures: Found "ada"; expected true or false.
 
     # announceFailures on a status
-    UnknownField spec.destinations[0].github.commitStatus.announceFailures: There is no field "announceFailures" here. Allowed: context, description, group, scope, healthyFor, unreadyGrace, pullRequestHeads, targetUrl.
+    UnknownField spec.destinations[0].github.commitStatus.announceFailures: Unknown field "announceFailures". Allowed: context, description, group, scope, healthyFor, unreadyGrace, pullRequestHeads, targetUrl.
 
     # a comment with a field of events
-    TemplateUnknownField spec.destinations[0].github.pullRequestComment.body: Line 1, column 3: There is no field "commit". Allowed: installation, pullRequest, rows.
+    TemplateUnknownField spec.destinations[0].github.pullRequestComment.body: Line 1, column 3: Unknown field "commit". Allowed: installation, pullRequest, rows.
 
     # a comment with a field that a row has not
-    TemplateUnknownField spec.destinations[0].github.pullRequestComment.body: Line 1, column 17: There is no field "name". Allowed: gitRepo, target, state, label, commit, rolledBackTo, ready, total, offline, failed, failedNames, failureMessage, changed, changes, updatedTime.
+    TemplateUnknownField spec.destinations[0].github.pullRequestComment.body: Line 1, column 17: Unknown field "name". Allowed: gitRepo, target, state, label, commit, rolledBackTo, ready, total, offline, failed, failedNames, failureMessage, changed, changes, updatedTime.
 
     # a comment that inserts Markdown
-    TemplateUnsupported spec.destinations[0].github.pullRequestComment.body: Line 1, column 1: {{{x}}} is not allowed in Markdown that GitHub shows: write {{x}}.
+    TemplateUnsupported spec.destinations[0].github.pullRequestComment.body: Line 1, column 1: {{{x}}} is not allowed in Markdown: use {{x}}.
 
     # a comment with another body for a target
-    UnusedField spec.targets[0].destinations[0].github.pullRequestComment.body: All targets share the comment of destination "pr", so it has one body. Write it in spec.destinations.
+    UnusedField spec.targets[0].destinations[0].github.pullRequestComment.body: All targets share the comment of destination "pr", so it can have only one body. Set it in spec.destinations.
 
     # pullRequestHeads as a text
     WrongType spec.destinations[0].github.commitStatus.pullRequestHeads: Found "always"; expected true or false.
 
     # a status that leads to a path alone
-    InvalidUrl spec.destinations[0].github.commitStatus.targetUrl: "/fleet" is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].github.commitStatus.targetUrl: "/fleet" is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a status that leads to a URL with a password
-    UrlCredentials spec.destinations[0].github.commitStatus.targetUrl: A URL may not have a user name or password in it. Remove them: anyone who can see the commit can read the URL.
+    UrlCredentials spec.destinations[0].github.commitStatus.targetUrl: A URL must not contain a username or password. Remove them: anyone who can see the commit can read the URL.
 
     # a status that leads to a host from a template
-    InvalidUrl spec.destinations[0].github.commitStatus.targetUrl: "https://{{target.name}}.example" is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].github.commitStatus.targetUrl: "https://{{target.name}}.example" is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # an environment whose host is a template alone
-    InvalidUrl spec.destinations[0].github.deployment.environmentUrl: "https://{{gitRepo.branch}}/" is not a URL. Begin with http:// or https:// and a host; a host with {{…}} ends with a domain, as in https://{{gitRepo.name}}.example.com.
+    InvalidUrl spec.destinations[0].github.deployment.environmentUrl: "https://{{gitRepo.branch}}/" is not a valid URL. Start with http:// or https:// and a host; a host that contains {{…}} must end with a domain, as in https://{{gitRepo.name}}.example.com.
 
     # a status that leads to a field that is not there
-    TemplateUnknownField spec.destinations[0].github.commitStatus.targetUrl: Line 1, column 21: There is no field "gitRepo.nam". Did you mean "gitRepo.name"?
+    TemplateUnknownField spec.destinations[0].github.commitStatus.targetUrl: Line 1, column 21: Unknown field "gitRepo.nam". Did you mean "gitRepo.name"?
 
     # a status named by the commit
     TemplateUnknownField spec.destinations[0].github.commitStatus.context: Line 1, column 16: "commit" can change between messages, so it cannot be used in a name. Allowed: gitRepo.namespace, gitRepo.name, target.name.
@@ -135,40 +135,40 @@ test("the error for every bad destination says where, what was found, what is al
     TemplateUnknownField spec.destinations[0].github.commitStatus.context: Line 1, column 3: "gitRepo.repo" can change between messages, so it cannot be used in a name. Allowed: gitRepo.namespace, gitRepo.name, target.name.
 
     # a status named by a field that is not there
-    TemplateUnknownField spec.destinations[0].github.commitStatus.context: Line 1, column 3: There is no field "gitRepo.nam". Did you mean "gitRepo.name"?
+    TemplateUnknownField spec.destinations[0].github.commitStatus.context: Line 1, column 3: Unknown field "gitRepo.nam". Did you mean "gitRepo.name"?
 
     # a group of nobody
     UnknownValue spec.destinations[0].github.commitStatus.group: Found "branch"; expected "gitRepo" or "repository".
 
     # a group's status that is named by each GitRepo
-    UnusedField spec.destinations[0].github.commitStatus.context: group: repository is one status for all GitRepos, so its context cannot use gitRepo.name. Remove it from the context.
+    UnusedField spec.destinations[0].github.commitStatus.context: group: repository creates one status for all GitRepos, so its context cannot use gitRepo.name. Remove it from the context.
 
     # a status with an empty name
-    MissingField spec.destinations[0].github.commitStatus.context: An empty string is not the name of a status, or a template of it. Write one without a backslash.
+    MissingField spec.destinations[0].github.commitStatus.context: An empty string is not a valid status name or template. Use a non-blank name without backslashes.
 
     # a status with a backslash in its name
-    MissingField spec.destinations[0].github.commitStatus.context: "a\\\\{{x}}" is not the name of a status, or a template of it. Write one without a backslash.
+    MissingField spec.destinations[0].github.commitStatus.context: "a\\\\{{x}}" is not a valid status name or template. Use a non-blank name without backslashes.
 
     # a status with a name of 300 letters
     TooLong spec.destinations[0].github.commitStatus.context: 300 characters; at most 255 are allowed. Shorten it.
 
     # a description with a field that is not there
-    TemplateUnknownField spec.destinations[0].github.commitStatus.description: Line 1, column 3: There is no field "status.text". Did you mean "@root.brief.text"?
+    TemplateUnknownField spec.destinations[0].github.commitStatus.description: Line 1, column 3: Unknown field "status.text". Did you mean "@root.brief.text"?
 
     # an event of nobody
-    UnknownValue spec.destinations[0].events[0]: There is no event "GitRepoDone". Write "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind" or "GitRepoCaughtUp".
+    UnknownValue spec.destinations[0].events[0]: Unknown event "GitRepoDone". Use "GitRepoAdded", "GitRepoRemoved", "GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded", "GitRepoUnreadable", "GitRepoReadable", "GitRepoBehind" or "GitRepoCaughtUp".
 
     # a misspelt event
-    UnknownValue spec.destinations[0].events[0]: There is no event "gitRepoRady". Did you mean "GitRepoReady"?
+    UnknownValue spec.destinations[0].events[0]: Unknown event "gitRepoRady". Did you mean "GitRepoReady"?
 
     # an event twice
-    DuplicateValue spec.destinations[0].events[1]: "GitRepoReady" appears twice. Remove one of the two.
+    DuplicateValue spec.destinations[0].events[1]: "GitRepoReady" appears twice. Remove the duplicate.
 
     # no events
     TooFew spec.destinations[0].events: The list is empty. Add an entry, or remove the field.
 
     # events as a text
-    WrongType spec.destinations[0].events: Found "GitRepoReady"; expected a list. Begin each entry with "- ".
+    WrongType spec.destinations[0].events: Found "GitRepoReady"; expected a list. Start each entry with "- ".
 
     # an event that GitHub cannot show
     EventNotTheirs spec.destinations[0].events[1]: A github destination cannot report GitRepoDegraded; expected "GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack" or "GitRepoWaiting". Remove it, or use a webhook.
@@ -177,28 +177,28 @@ test("the error for every bad destination says where, what was found, what is al
     UnknownValue spec.destinations[0].order: Found "newest"; expected "latest" or "every".
 
     # a webhook without a url
-    MissingField spec.destinations[0].webhook.url: A webhook needs a url. Add webhook.url, or webhook.urlSecretRef. No ClusterNotification "deployments" has a destination "chat" to inherit from.
+    MissingField spec.destinations[0].webhook.url: A webhook requires a url. Add webhook.url, or webhook.urlSecretRef. No ClusterNotification "deployments" has a destination "chat" to inherit from.
 
     # a url beside the webhook
-    UnknownField spec.destinations[0].url: There is no field "url" here. It belongs under "webhook".
+    UnknownField spec.destinations[0].url: Unknown field "url". It belongs under "webhook".
 
     # a url of another scheme
-    InvalidUrl spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a url with a space
-    InvalidUrl spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a url with a line end
-    InvalidUrl spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a url without a host
-    InvalidUrl spec.destinations[0].webhook.url: The URL needs a valid host, and its port, if any, must be 1 to 65535. Write https://host/path.
+    InvalidUrl spec.destinations[0].webhook.url: The URL must have a valid host, and any port must be between 1 and 65535. Use the form https://host/path.
 
     # a url with a password
-    UrlCredentials spec.destinations[0].webhook.url: A URL may not have a user name or password in it. Use auth.basic with a Secret.
+    UrlCredentials spec.destinations[0].webhook.url: A URL must not contain a username or password. Use auth.basic with a Secret.
 
     # an empty url
-    InvalidUrl spec.destinations[0].webhook.url: An empty string is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: An empty string is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a url of 3,000 letters
     TooLong spec.destinations[0].webhook.url: 3018 characters; at most 2048 are allowed. Shorten it.
@@ -207,13 +207,13 @@ test("the error for every bad destination says where, what was found, what is al
     UnknownValue spec.destinations[0].webhook.method: Found "FETCH"; expected "POST", "PUT", "PATCH", "DELETE", "GET", "HEAD" or "OPTIONS".
 
     # an unknown format
-    UnknownValue spec.destinations[0].webhook.format: Found "slack"; expected "event", "cloudevents" or "template". For a body of your own, set format: template. For plain text, set contentType: text/plain.
+    UnknownValue spec.destinations[0].webhook.format: Found "slack"; expected "event", "cloudevents" or "template". For a custom body, set format: template. For plain text, set contentType: text/plain.
 
     # format template without a body
-    MissingField spec.destinations[0].webhook.body: format template needs a body. Add webhook.body. No ClusterNotification "deployments" has a destination "chat" to inherit from.
+    MissingField spec.destinations[0].webhook.body: format: template requires a body. Add webhook.body. No ClusterNotification "deployments" has a destination "chat" to inherit from.
 
     # a body without format template
-    UnusedField spec.destinations[0].webhook.body: body is used only with format template. Add format: template, or remove body. For plain text, set contentType: text/plain.
+    UnusedField spec.destinations[0].webhook.body: body is used only with format: template. Add format: template, or remove body. For plain text, set contentType: text/plain.
 
     # a body with format event
     UnusedField spec.destinations[0].webhook.body: format event does not use body. Remove it, or set format: template.
@@ -222,22 +222,22 @@ test("the error for every bad destination says where, what was found, what is al
     UnknownValue spec.destinations[0].webhook.contentType: Found "text/xml"; expected "application/json", "application/x-www-form-urlencoded", "text/plain" or "text/plain; charset=utf-8".
 
     # a template that does not end
-    TemplateSyntax spec.destinations[0].webhook.body: Line 1, column 24: This character is not allowed here. Names with other characters are written [in brackets].
+    TemplateSyntax spec.destinations[0].webhook.body: Line 1, column 24: This character is not allowed here. Put names that contain special characters [in brackets].
 
     # a template with a misspelt field
-    TemplateUnknownField spec.destinations[0].webhook.body: Line 3, column 3: There is no field "gitRepo.nam". Did you mean "gitRepo.name"?
+    TemplateUnknownField spec.destinations[0].webhook.body: Line 3, column 3: Unknown field "gitRepo.nam". Did you mean "gitRepo.name"?
 
     # a template that makes no JSON
-    TemplateJson spec.destinations[0].webhook.body: Line 1, column 10: Text in JSON needs quotes: write "{{x}}" or {{json x}}.
+    TemplateJson spec.destinations[0].webhook.body: Line 1, column 10: Strings in JSON must be quoted: use "{{x}}" or {{json x}}.
 
     # a template with a helper of nobody
-    TemplateUnknownHelper spec.destinations[0].webhook.body: Line 1, column 1: There is no helper "upper". Allowed: json, md, short, hash, date, seconds, cut, more, eq, lt, gt, discord, slack.
+    TemplateUnknownHelper spec.destinations[0].webhook.body: Line 1, column 1: Unknown helper "upper". Allowed: json, md, short, hash, date, seconds, cut, more, eq, lt, gt, discord, slack.
 
     # a header with a line end
-    InvalidHeaderValue spec.destinations[0].webhook.headers.X-Env: This is not the value of a header. Use printable ASCII on one line, no space at the start or the end.
+    InvalidHeaderValue spec.destinations[0].webhook.headers.X-Env: This is not a valid header value. Use printable ASCII on one line, without leading or trailing spaces.
 
     # a header's name with a space
-    InvalidHeaderName spec.destinations[0].webhook.headers["X Env"]: "X Env" is not the name of a header. Use letters, digits and -.
+    InvalidHeaderName spec.destinations[0].webhook.headers["X Env"]: "X Env" is not a valid header name. Use letters, digits and -.
 
     # a header that is a number
     WrongType spec.destinations[0].webhook.headers.X-Retries: Found a number; expected a string. Put it in quotes.
@@ -252,7 +252,7 @@ test("the error for every bad destination says where, what was found, what is al
     ReservedHeader spec.destinations[0].webhook.headers.Authorization: The header "Authorization" cannot be set here. Use auth: do not put secrets in a Notification.
 
     # one header in two spellings
-    DuplicateHeader spec.destinations[0].webhook.headers.x-env: "x-env" appears twice. Remove one of the two.
+    DuplicateHeader spec.destinations[0].webhook.headers.x-env: "x-env" appears twice. Remove the duplicate.
 
     # twenty-one headers
     TooMany spec.destinations[0].webhook.headers: 21 entries; at most 20 are allowed. Remove some.
@@ -264,25 +264,25 @@ test("the error for every bad destination says where, what was found, what is al
     InvalidAuth spec.destinations[0].webhook.auth: auth has both bearer and basic. Keep one of them.
 
     # basic auth without a password
-    MissingField spec.destinations[0].webhook.auth.basic.passwordSecretRef: "passwordSecretRef" is required. Add it: { name: …, key: … }.
+    MissingField spec.destinations[0].webhook.auth.basic.passwordSecretRef: "passwordSecretRef" is required. Set it to { name: …, key: … }.
 
     # a token in place of its Secret
     WrongType spec.destinations[0].webhook.auth.bearer: Found a string; expected an object. Add its required fields: secretRef, or remove the field.
 
     # a Secret of another namespace
-    UnknownField spec.destinations[0].webhook.auth.bearer.secretRef.namespace: There is no field "namespace" here. Only a ClusterNotification has it; a Notification reads the Secrets of its own namespace. Remove it.
+    UnknownField spec.destinations[0].webhook.auth.bearer.secretRef.namespace: Unknown field "namespace". Only a ClusterNotification has this field; a Notification reads Secrets in its own namespace. Remove it.
 
     # a Secret without a key
-    MissingField spec.destinations[0].webhook.auth.bearer.secretRef.key: "key" is required. Add it: a string.
+    MissingField spec.destinations[0].webhook.auth.bearer.secretRef.key: "key" is required. Set it to a string.
 
     # a timeout without a unit
-    WrongType spec.destinations[0].webhook.timeout: Found the number 10; expected a string. Add a unit, for instance "10s".
+    WrongType spec.destinations[0].webhook.timeout: Found the number 10; expected a string. Add a unit, for example "10s".
 
     # a timeout of an hour
     DurationOutOfRange spec.destinations[0].webhook.timeout: "1h" is out of range; expected 1s to 30s.
 
     # names of JavaScript as events and headers
-    UnknownField spec.destinations[0].webhook.events: There is no field "events" here. It belongs beside "webhook"."
+    UnknownField spec.destinations[0].webhook.events: Unknown field "events". It belongs at the same level as "webhook"."
   `);
 });
 

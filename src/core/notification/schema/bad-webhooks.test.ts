@@ -6,7 +6,7 @@ test("the error for every bad webhook says where, what was found, what is allowe
   const reported = Object.entries(badWebhooks).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
   expect(reported.join("\n\n")).toMatchInlineSnapshot(`
     "# a webhook that is its address
-    WrongType spec.destinations[0].webhook: Found a string; expected an object. Write the address under it, as url.
+    WrongType spec.destinations[0].webhook: Found a string; expected an object. Put the URL in its url field.
 
     # a method that asks for a tunnel
     UnknownValue spec.destinations[0].webhook.method: Found "CONNECT"; expected "POST", "PUT", "PATCH", "DELETE", "GET", "HEAD" or "OPTIONS".
@@ -18,7 +18,7 @@ test("the error for every bad webhook says where, what was found, what is allowe
     UnknownValue spec.destinations[0].webhook.method: Found "put"; expected "POST", "PUT", "PATCH", "DELETE", "GET", "HEAD" or "OPTIONS". Did you mean "PUT"?
 
     # a body with GET
-    UnusedField spec.destinations[0].webhook.body: GET sends no body. Remove it, or write method: POST.
+    UnusedField spec.destinations[0].webhook.body: GET requests have no body. Remove the body, or set method: POST.
 
     # a body with cloudevents
     UnusedField spec.destinations[0].webhook.body: format cloudevents does not use body. Remove it, or set format: template.
@@ -30,34 +30,34 @@ test("the error for every bad webhook says where, what was found, what is allowe
     UnusedField spec.destinations[0].webhook.urlSecretRef: url and urlSecretRef are both set. Keep one of them.
 
     # a Secret with a url, without a key
-    MissingField spec.destinations[0].webhook.urlSecretRef.key: "key" is required. Add it: a string.
+    MissingField spec.destinations[0].webhook.urlSecretRef.key: "key" is required. Set it to a string.
 
     # a url with a part that is never sent
-    InvalidUrl spec.destinations[0].webhook.url: The part of a URL after "#" is never sent. Remove it, or write %23 for a literal "#".
+    InvalidUrl spec.destinations[0].webhook.url: The part of a URL after "#" is never sent. Remove it, or use %23 for a literal "#".
 
     # a url with two dots in its host
-    InvalidUrl spec.destinations[0].webhook.url: The URL needs a valid host, and its port, if any, must be 1 to 65535. Write https://host/path.
+    InvalidUrl spec.destinations[0].webhook.url: The URL must have a valid host, and any port must be between 1 and 65535. Use the form https://host/path.
 
     # a url whose host is too long for DNS
-    InvalidUrl spec.destinations[0].webhook.url: The URL needs a valid host, and its port, if any, must be 1 to 65535. Write https://host/path.
+    InvalidUrl spec.destinations[0].webhook.url: The URL must have a valid host, and any port must be between 1 and 65535. Use the form https://host/path.
 
     # a url with the port 0
-    InvalidUrl spec.destinations[0].webhook.url: The URL needs a valid host, and its port, if any, must be 1 to 65535. Write https://host/path.
+    InvalidUrl spec.destinations[0].webhook.url: The URL must have a valid host, and any port must be between 1 and 65535. Use the form https://host/path.
 
     # a url with a port too high
-    InvalidUrl spec.destinations[0].webhook.url: The URL needs a valid host, and its port, if any, must be 1 to 65535. Write https://host/path.
+    InvalidUrl spec.destinations[0].webhook.url: The URL must have a valid host, and any port must be between 1 and 65535. Use the form https://host/path.
 
     # a url with letters of another alphabet
-    InvalidUrl spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a url with a backslash
-    InvalidUrl spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a url with a space at its end
-    InvalidUrl spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a url with a template of a shell
-    InvalidUrl spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a body that makes no JSON whatever the values are
     TemplateJson spec.destinations[0].webhook.body: Line 1, column 1: The rendered template is not JSON: Expected double-quoted property name in JSON at position 32 (line 1 column 33)
@@ -72,49 +72,49 @@ test("the error for every bad webhook says where, what was found, what is allowe
     WrongType spec.destinations[0].webhook.body: Found an object; expected a string.
 
     # a template of the whole event
-    TemplateType spec.destinations[0].webhook.body: Line 1, column 1: "." is an object, which cannot be printed. Name one of its fields (type, …), or write {{json .}}.
+    TemplateType spec.destinations[0].webhook.body: Line 1, column 1: "." is an object, which cannot be printed. Use one of its fields (type, …), or use {{json .}}.
 
     # a header's value with letters of another alphabet
-    InvalidHeaderValue spec.destinations[0].webhook.headers.X-Env: This is not the value of a header. Use printable ASCII on one line, no space at the start or the end.
+    InvalidHeaderValue spec.destinations[0].webhook.headers.X-Env: This is not a valid header value. Use printable ASCII on one line, without leading or trailing spaces.
 
     # a header's name with a line end
-    InvalidHeaderName spec.destinations[0].webhook.headers["X-A\\r\\nX-B"]: "X-A\\r\\nX-B" is not the name of a header. Use letters, digits and -.
+    InvalidHeaderName spec.destinations[0].webhook.headers["X-A\\r\\nX-B"]: "X-A\\r\\nX-B" is not a valid header name. Use letters, digits and -.
 
     # a template in the host
-    InvalidUrl spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a template in the port
-    InvalidUrl spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a template right behind the scheme
-    InvalidUrl spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a template in the scheme
-    InvalidUrl spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a template in the user name
-    InvalidUrl spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a template in a url with a misspelt field
-    TemplateUnknownField spec.destinations[0].webhook.url: Line 1, column 29: There is no field "comit". Did you mean "commit"?
+    TemplateUnknownField spec.destinations[0].webhook.url: Line 1, column 29: Unknown field "comit". Did you mean "commit"?
 
     # a url whose template does not end
-    InvalidUrl spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # a raw value in a url
-    InvalidUrl spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
+    InvalidUrl spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host.
 
     # an unescaped value in a url
-    TemplateUnsupported spec.destinations[0].webhook.url: Line 1, column 27: {{{x}}} is not allowed in a URL or a form: write {{x}}.
+    TemplateUnsupported spec.destinations[0].webhook.url: Line 1, column 27: {{{x}}} is not allowed in a URL or a form: use {{x}}.
 
     # a raw value in a form
-    TemplateUnsupported spec.destinations[0].webhook.body: Line 1, column 6: {{{x}}} is not allowed in a URL or a form: write {{x}}.
+    TemplateUnsupported spec.destinations[0].webhook.body: Line 1, column 6: {{{x}}} is not allowed in a URL or a form: use {{x}}.
 
     # a header's template with a misspelt field
-    TemplateUnknownField spec.destinations[0].webhook.headers.X-Commit: Line 1, column 3: There is no field "comit". Did you mean "commit"?
+    TemplateUnknownField spec.destinations[0].webhook.headers.X-Commit: Line 1, column 3: Unknown field "comit". Did you mean "commit"?
 
     # a header's template that does not end
-    TemplateSyntax spec.destinations[0].webhook.headers.X-Commit: Line 1, column 9: This character is not allowed here. Names with other characters are written [in brackets].
+    TemplateSyntax spec.destinations[0].webhook.headers.X-Commit: Line 1, column 9: This character is not allowed here. Put names that contain special characters [in brackets].
 
     # a cookie
     ReservedHeader spec.destinations[0].webhook.headers.Cookie: The header "Cookie" cannot be set here. Use auth.header: do not put secrets in a Notification.
@@ -123,7 +123,7 @@ test("the error for every bad webhook says where, what was found, what is allowe
     ReservedHeader spec.destinations[0].webhook.headers.webhook-signature: The header "webhook-signature" cannot be set here. Signalman sets it. Remove it.
 
     # auth by header without a name
-    MissingField spec.destinations[0].webhook.auth.header.name: "name" is required. Add it: a string.
+    MissingField spec.destinations[0].webhook.auth.header.name: "name" is required. Set it to a string.
 
     # auth by a header of the connection
     ReservedHeader spec.destinations[0].webhook.auth.header.name: The header "Transfer-Encoding" cannot be set here. The HTTP client controls it. Remove it.
@@ -132,28 +132,28 @@ test("the error for every bad webhook says where, what was found, what is allowe
     ReservedHeader spec.destinations[0].webhook.auth.header.name: The header "signalman-stream" cannot be set here. Signalman sets it. Remove it.
 
     # auth by a header with a line end
-    InvalidHeaderName spec.destinations[0].webhook.auth.header.name: "X-A\\r\\nX-B" is not the name of a header. Use letters, digits and -.
+    InvalidHeaderName spec.destinations[0].webhook.auth.header.name: "X-A\\r\\nX-B" is not a valid header name. Use letters, digits and -.
 
     # auth by a header that is set as well
-    DuplicateHeader spec.destinations[0].webhook.headers.x-api-key: auth.header sends "X-Api-Key" too. Remove one of the two.
+    DuplicateHeader spec.destinations[0].webhook.headers.x-api-key: auth.header also sets "X-Api-Key". Remove one of them.
 
     # auth in a nested field of the body
-    InvalidName spec.destinations[0].webhook.auth.body.field: "payload.key" is not the name of a top-level field. Use letters, digits, "-" and "_".
+    InvalidName spec.destinations[0].webhook.auth.body.field: "payload.key" is not a valid top-level field name. Use letters, digits, "-" and "_".
 
     # auth in the body of a GET
-    UnusedField spec.destinations[0].webhook.auth.body: GET sends no body. Send a JSON or form body, or use another kind of auth.
+    UnusedField spec.destinations[0].webhook.auth.body: GET requests have no body. Send a JSON or form body, or use a different auth method.
 
     # auth in a body of plain text
-    UnusedField spec.destinations[0].webhook.auth.body: text/plain has no fields. Send a JSON or form body, or use another kind of auth.
+    UnusedField spec.destinations[0].webhook.auth.body: text/plain has no fields. Send a JSON or form body, or use a different auth method.
 
     # auth in a body of plain text with its charset
-    UnusedField spec.destinations[0].webhook.auth.body: text/plain has no fields. Send a JSON or form body, or use another kind of auth.
+    UnusedField spec.destinations[0].webhook.auth.body: text/plain has no fields. Send a JSON or form body, or use a different auth method.
 
     # three kinds of auth
     InvalidAuth spec.destinations[0].webhook.auth: auth has bearer, basic and header. Keep one of them.
 
     # signing without a Secret
-    MissingField spec.destinations[0].webhook.signing.secretRef: "secretRef" is required. Add it: { name: …, key: … }.
+    MissingField spec.destinations[0].webhook.signing.secretRef: "secretRef" is required. Set it to { name: …, key: … }.
 
     # a signing secret in place of its Secret
     WrongType spec.destinations[0].webhook.signing: Found a string; expected an object. Add its required fields: secretRef, or remove the field.
@@ -162,32 +162,32 @@ test("the error for every bad webhook says where, what was found, what is allowe
     MissingField spec.destinations[0].webhook.tls: tls has neither caSecretRef nor clientCertSecretRef. Add one of them, or remove tls.
 
     # tls for http
-    UnusedField spec.destinations[0].webhook.tls: http:// does not use tls. Remove it, or write https://.
+    UnusedField spec.destinations[0].webhook.tls: tls cannot be used with an http:// URL. Remove tls, or use https://.
 
     # certificates that are not checked
-    UnknownField spec.destinations[0].webhook.tls.insecureSkipVerify: There is no field "insecureSkipVerify" here. Allowed: caSecretRef, clientCertSecretRef.
+    UnknownField spec.destinations[0].webhook.tls.insecureSkipVerify: Unknown field "insecureSkipVerify". Allowed: caSecretRef, clientCertSecretRef.
     MissingField spec.destinations[0].webhook.tls: tls has neither caSecretRef nor clientCertSecretRef. Add one of them, or remove tls.
 
     # a key for a client certificate
-    UnknownField spec.destinations[0].webhook.tls.clientCertSecretRef.key: There is no field "key" here. Allowed: name.
+    UnknownField spec.destinations[0].webhook.tls.clientCertSecretRef.key: Unknown field "key". Allowed: name.
 
     # an answer by its field alone
-    ConditionUnknownField spec.destinations[0].webhook.deliveredWhen: Line 1, column 1: There is no "ok" here. Write answer.ok for a field of the answer.
+    ConditionUnknownField spec.destinations[0].webhook.deliveredWhen: Line 1, column 1: Unknown variable "ok". Use answer.ok to read a field of the answer.
 
     # an answer that is compared by one = too few
-    ConditionSyntax spec.destinations[0].webhook.deliveredWhen: Line 1, column 11: This is not CEL. Write == for "=".
+    ConditionSyntax spec.destinations[0].webhook.deliveredWhen: Line 1, column 11: Invalid CEL. Use == instead of "=".
 
     # an answer that is a text
-    ConditionType spec.destinations[0].webhook.deliveredWhen: Line 1, column 1: This is a string, not true or false. Compare it with something.
+    ConditionType spec.destinations[0].webhook.deliveredWhen: Line 1, column 1: This is a string, not a boolean. Use a comparison.
 
     # a mention with its markup
-    InvalidName spec.destinations[0].webhook.mentions.ada: "<@U0123456789>" is not an id in the chat. Write it without "<@" or "@" in front, like U0123456789.
+    InvalidName spec.destinations[0].webhook.mentions.ada: "<@U0123456789>" is not a valid chat ID. Omit the leading "<@" or "@", for example U0123456789.
 
     # a mention's id that YAML reads as a number
     WrongType spec.destinations[0].webhook.mentions.ada: Found the number 123456789012345680; expected a string. Put it in quotes.
 
     # statuses in the format of events
-    UnusedField spec.destinations[0].webhook.perCommit: perCommit needs format template, and no followUp. Change the webhook, or remove perCommit.
+    UnusedField spec.destinations[0].webhook.perCommit: perCommit requires format: template and cannot be used with followUp. Change the webhook, or remove perCommit.
 
     # a timeout of nothing
     DurationOutOfRange spec.destinations[0].webhook.timeout: "0s" is out of range; expected 1s to 30s."

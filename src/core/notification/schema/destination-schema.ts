@@ -19,43 +19,43 @@ import type { WrittenHost } from "../../destination/written-host.ts";
 
 const common = {
   name: dnsLabel("a valid name", limits.destinationNameMax).describe(
-    "The destination's name, unique in the Notification. Its streams are stored under this name.",
+    "Destination name, unique in the Notification. Streams are stored under this name.",
   ),
   events: setOf(z.enum(eventTypes), { max: eventTypes.length })
     .optional()
     .describe(
-      "The events to send. Default for a git host: GitRepoDeploying (except for repositoryDispatch), GitRepoReady, GitRepoFailed, GitRepoRolledBack, and for a comment GitRepoWaiting. " +
-        "Default for a webhook: those of its preset, or else GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded.",
+      "Events to send. Default for git hosts: GitRepoDeploying (except for repositoryDispatch), GitRepoReady, GitRepoFailed, GitRepoRolledBack and, for comments, GitRepoWaiting. " +
+        "Default for webhooks: the preset's events or, without a preset, GitRepoReady, GitRepoFailed, GitRepoRolledBack and GitRepoDegraded.",
     ),
   when: text({
     max: limits.conditionMax,
     code: "MissingField",
-    allowed: 'an expression. Write what must be true of the event, in quotes if it begins with "!"',
+    allowed: 'a valid expression. Specify a condition on the event, and quote it if it starts with "!"',
     complain: conditionComplaint,
   })
     .optional()
     .describe(
-      "A CEL expression over the event's data. The event is sent only if it is true. Otherwise the event is treated as if it were not in `events`.",
+      "CEL expression evaluated against the event data. If it is false, the event is treated as if it were not in `events`.",
     ),
   unchanged: z
     .enum(["report", "skip"])
     .optional()
     .describe(
-      "skip leaves out the GitRepos and stages that a commit does not change. A new failure, its end and a rollback are still sent. Default report; for a deployment, skip.",
+      "skip omits GitRepos and stages that a commit does not change. New failures, recoveries and rollbacks are still sent. Default: skip for deployments, otherwise report.",
     ),
   untargeted: z
     .enum(["removal", "failure"])
     .optional()
     .describe(
-      "The event for apps that Fleet uninstalls because a cluster's labels or groups changed: AppRemoved (removal), or AppFailed (failure), which pages. Default removal.",
+      "Event to send when Fleet uninstalls an app because a cluster's labels or groups changed: AppRemoved (removal) or AppFailed (failure), which triggers a page. Default: removal.",
     ),
   order: z
     .enum(["latest", "every"])
     .optional()
     .describe(
-      "latest sends the newest state once the receiver is reachable; every sends each message, in order. Default latest.",
+      "latest sends only the newest state once the receiver is reachable. every sends all messages in order. Default: latest.",
     ),
-  suspend: z.boolean().optional().describe("true mutes this destination. Default false."),
+  suspend: z.boolean().optional().describe("Mutes this destination. Default: false."),
 };
 
 /** The fields that `overridable` can list. An account's fields are left out: a tenant that changes one needs its own account. */
@@ -74,13 +74,13 @@ const platformFields = {
     .max(overridableFields.length)
     .optional()
     .describe(
-      "Only in a ClusterNotification. The fields that a tenant's Notification may change and still inherit this destination's secrets, beside those that say when it is sent. One list limits a grant in every target. Default: none without a grant, all with one.",
+      "ClusterNotification only. Fields that a tenant's Notification can change while still inheriting this destination's secrets, in addition to those that control when messages are sent. If the list is set in any target, namespaces with a grant are restricted in every target. Default: all fields if the namespace has a grant, otherwise none.",
     ),
   final: z
     .boolean()
     .optional()
     .describe(
-      "Only in a ClusterNotification. true lets no Notification change this destination in any target, and no GitRepo's annotation mute it. Default false.",
+      "ClusterNotification only. Prevents Notifications from changing this destination in any target, and GitRepo annotations from muting it. Default: false.",
     ),
 };
 
@@ -100,7 +100,7 @@ const typeCountCel = `[${typeFields.map((it) => `has(self.${it})`).join(", ")}].
 function complainOfTypes(destination: WrittenDestination): Complaint[] {
   const [one, other] = typeFields.filter((it) => destination[it] !== undefined);
   if (other === undefined) return [];
-  return [{ code: "DestinationType", message: `${one} and ${other} are both set. Make one destination for each.` }];
+  return [{ code: "DestinationType", message: `${one} and ${other} are both set. Use a separate destination for each.` }];
 }
 
 /** Every name of `events` (former-events.ts), in CEL's spelling: `__true__` is its name for the field `true`. */
@@ -128,11 +128,11 @@ const overridingSchema = <Schema extends z.ZodType<WrittenDestination>>(fields: 
     cel: [
       {
         rule: `${typeCountCel} < 2`,
-        message: `only one of ${typeFields.join(", ")} may be set; make one destination for each`,
+        message: `only one of ${typeFields.join(", ")} may be set; use a separate destination for each`,
       },
       {
         rule: `${typeCountCel} > 0 || ${eventsNames.map((it) => `has(self.${it})`).join(" || ")} || has(self.when) || has(self.unchanged) || has(self.untargeted) || has(self.order) || has(self.suspend)`,
-        message: `a destination needs ${typeFields.join(", ")}, or a field that overrides an inherited destination`,
+        message: `a destination requires ${typeFields.join(", ")}, or a field that overrides an inherited destination`,
       },
       ...eventsCel,
       historyCel,
@@ -154,20 +154,20 @@ const presetHasUrlCel = `has(self.webhook.preset) && self.webhook.preset in ['${
 export const clusterDestinationSchema = checked(z.strictObject({ ...common, ...platformFields, ...types(clusterSecretSchema) }), {
   complain: (destination) => [...complainOfTypes(destination), ...incompletenessOf(destination)],
   cel: [
-    { rule: `${typeCountCel} == 1`, message: `exactly one of ${typeFields.join(", ")} is needed` },
+    { rule: `${typeCountCel} == 1`, message: `exactly one of ${typeFields.join(", ")} is required` },
     {
       rule: `!has(self.webhook) || has(self.webhook.url) || has(self.webhook.urlSecretRef) || ${presetHasUrlCel}`,
-      message: "a webhook needs a url or urlSecretRef",
+      message: "a webhook requires a url or urlSecretRef",
       fieldPath: ".webhook",
     },
     {
       rule: "!has(self.webhook) || !has(self.webhook.format) || self.webhook.format != 'template' || has(self.webhook.body) || has(self.webhook.preset)",
-      message: "format template needs a body",
+      message: "format: template requires a body",
       fieldPath: ".webhook",
     },
     {
       rule: "!has(self.webhook) || has(self.webhook.preset) || has(self.webhook.format) || !has(self.webhook.body) && !has(self.webhook.contentType)",
-      message: "body and contentType are used only with format template",
+      message: "body and contentType are used only with format: template",
       fieldPath: ".webhook",
     },
     ...hostNames.flatMap(accountCel),

@@ -36,7 +36,7 @@ test("a problem uses the field name that the author wrote", () => {
   const parsed = parseNotification(notification({ on: ["GitRepoDone"] }));
   const reported = parsed.kind === "invalid" ? parsed.problems.map(formatProblem) : [];
   expect(reported).toEqual([
-    expect.stringMatching(/^spec\.destinations\[0\]\.on\[0\]: There is no event "GitRepoDone"/),
+    expect.stringMatching(/^spec\.destinations\[0\]\.on\[0\]: Unknown event "GitRepoDone"/),
     expect.stringMatching(/^spec\.targets\[0\]\.destinations\[0\]\.on\[0\]: /),
   ]);
 });

@@ -11,21 +11,31 @@ export function gateComplaints({ events, when, unchanged, order }: WrittenDestin
       ? []
       : [{ code: "UnusedField", path: [host.name, "commitStatus", "unreadyGrace"], message }];
   }
-  const filters = "it could not take a success back";
+  const filters = "a filter could prevent it from revoking a success";
   const refusals: readonly (readonly [isSet: boolean, path: string, setting: string, why: string])[] = [
     [events !== undefined, "events", "events", filters],
     [when !== undefined, "when", "when", filters],
     [unchanged === "skip", "unchanged", "unchanged: skip", "a commit without the status could never be merged"],
     [order === "every", "order", "order: every", "an outdated success could be sent"],
-    [group === "repository", `${host.name}.commitStatus.group`, "group: repository", "each GitRepo has a gate of its own"],
-    [pullRequestHeads === true, `${host.name}.commitStatus.pullRequestHeads`, "pullRequestHeads", "those commits have not run"],
-    [description !== undefined, `${host.name}.commitStatus.description`, "description", "wait knows a gate by its text"],
+    [group === "repository", `${host.name}.commitStatus.group`, "group: repository", "each GitRepo has a separate gate"],
+    [
+      pullRequestHeads === true,
+      `${host.name}.commitStatus.pullRequestHeads`,
+      "pullRequestHeads",
+      "those commits were never deployed",
+    ],
+    [
+      description !== undefined,
+      `${host.name}.commitStatus.description`,
+      "description",
+      "signalman wait identifies a gate by its description",
+    ],
   ];
   return refusals
     .filter(([isSet]) => isSet)
     .map(([, path, setting, why]) => ({
       code: "UnusedField",
       path: path.split("."),
-      message: `A gate (healthyFor) cannot have ${setting}: ${why}. Remove it, or make the gate a destination of its own.`,
+      message: `A gate (healthyFor) cannot have ${setting}: ${why}. Remove it, or move the gate to a separate destination.`,
     }));
 }

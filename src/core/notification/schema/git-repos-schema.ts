@@ -11,34 +11,34 @@ const pattern = (what: string) =>
     max: limits.globLengthMax,
     pattern: "^[-a-z0-9.*?]+$",
     code: "InvalidPattern",
-    allowed: `a pattern for ${what}. Use lowercase letters, digits, "-" and "."; "*" stands for any characters, "?" for one`,
+    allowed: `a pattern for ${what}. Use lowercase letters, digits, "-" and "."; "*" matches any characters, and "?" matches one character`,
   });
 
 const fieldsOf = (kind: "GitRepo" | "HelmOp") => ({
-  names: setOf(pattern(`names of ${kind}s`), { max: globsMax }).describe(`Patterns; one of them must match the ${kind}'s name.`),
+  names: setOf(pattern(`${kind} names`), { max: globsMax }).describe(`Glob patterns. At least one must match the ${kind} name.`),
   selector: labelSelectorSchema(`the ${kind}s`),
 });
 const namespacesOf = (kind: "GitRepo" | "HelmOp") =>
-  setOf(pattern("namespaces"), { max: globsMax }).describe(`Patterns; one of them must match the ${kind}'s namespace.`);
+  setOf(pattern("namespaces"), { max: globsMax }).describe(`Glob patterns. At least one must match the ${kind} namespace.`);
 
 export const gitReposSchema = z
   .strictObject(fieldsOf("GitRepo"))
   .partial()
-  .describe("The GitRepos to report. Default: all in the Notification's namespace.");
+  .describe("GitRepos to report on. Default: all in the Notification's namespace.");
 
 export const clusterGitReposSchema = z
   .strictObject({ ...fieldsOf("GitRepo"), namespaces: namespacesOf("GitRepo") })
   .partial()
-  .describe("The GitRepos to report. Default: all, in every namespace.");
+  .describe("GitRepos to report on. Default: all, in every namespace.");
 
 export const helmOpsSchema = z
   .strictObject(fieldsOf("HelmOp"))
   .partial()
   .describe(
-    "The HelmOps to report, only to webhooks and the history. {} selects all in the Notification's namespace. Default: none.",
+    "HelmOps to report on (webhook and history destinations only). {} selects all in the Notification's namespace. Default: none.",
   );
 
 export const clusterHelmOpsSchema = z
   .strictObject({ ...fieldsOf("HelmOp"), namespaces: namespacesOf("HelmOp") })
   .partial()
-  .describe("The HelmOps to report, only to webhooks and the history. {} selects all, in every namespace. Default: none.");
+  .describe("HelmOps to report on (webhook and history destinations only). {} selects all, in every namespace. Default: none.");

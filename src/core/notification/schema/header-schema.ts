@@ -47,7 +47,7 @@ const nameOptions = {
   max: headerNameMax,
   pattern: namePattern,
   code: "InvalidHeaderName",
-  allowed: "the name of a header. Use letters, digits and -",
+  allowed: "a valid header name. Use letters, digits and -",
 } as const;
 
 const value = text({
@@ -55,7 +55,7 @@ const value = text({
   max: limits.headerValueMax,
   pattern: "^([!-~]([ -~]*[!-~])?)?$",
   code: "InvalidHeaderValue",
-  allowed: "the value of a header. Use printable ASCII on one line, no space at the start or the end",
+  allowed: "a valid header value. Use printable ASCII on one line, without leading or trailing spaces",
   isSecret: true,
   complain: (value) => (isTemplate(value) ? (templateComplaints(value, { contentType: "text/plain" })[0] ?? null) : null),
 });
@@ -76,7 +76,7 @@ function complain(headers: Record<string, string>): readonly Complaint[] {
     const isDuplicate = seen.has(lower);
     seen.add(lower);
     if (isDuplicate) {
-      return [{ code: "DuplicateHeader", path: [name], message: `${printable(name)} appears twice. Remove one of the two.` }];
+      return [{ code: "DuplicateHeader", path: [name], message: `${printable(name)} appears twice. Remove the duplicate.` }];
     }
     const complaint = complainOfName(name, { ...reserved, ...secret });
     return complaint === null ? [] : [{ ...complaint, path: [name] }];
@@ -110,5 +110,5 @@ const cel = [
 ];
 
 export const headersSchema = mapOf(text(nameOptions), value, { max: headersMax, complain, cel }).describe(
-  "Extra request headers. Values may be templates. For a secret, use auth.",
+  "Additional request headers. Values can be templates. For secrets, use auth.",
 );

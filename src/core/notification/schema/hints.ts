@@ -11,7 +11,7 @@ export function looksLikeText(body: string): boolean {
 export function stageHint(stage: unknown): string {
   const name = printable(typeof stage === "string" ? stage : "production");
   return (
-    `A stage is not selected by its name. If its clusters have the label env, write targets: [{ name: ${name}, match: { clusterSelector: { matchLabels: { env: ${name} } } } }]. ` +
-    `To only filter a destination, write when: stage == ${name}.`
+    `A stage is not selected by its name. If its clusters have an env label, set targets: [{ name: ${name}, match: { clusterSelector: { matchLabels: { env: ${name} } } } }]. ` +
+    `To filter a single destination instead, set when: stage == ${name}.`
   );
 }

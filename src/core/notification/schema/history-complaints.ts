@@ -8,12 +8,12 @@ export function historyComplaints(destination: WrittenDestination): Complaint[] 
   if (destination.history === undefined) return [];
   return filters.flatMap((field): Complaint[] => {
     if (destination[field] === undefined) return [];
-    const message = `A history gets every event in order, so it takes no ${field}. Remove it; gitRepos chooses which GitRepos have a history.`;
+    const message = `A history destination receives every event in order, so it does not support ${field}. Remove it; use gitRepos to select which GitRepos have a history.`;
     return [{ code: "UnusedField", path: [field], message }];
   });
 }
 
 export const historyCel: CelRule = {
   rule: `!has(self.history) || ${filters.map((it) => `!has(self.${it})`).join(" && ")}`,
-  message: `a history gets every event in order, so it takes none of ${filters.join(", ")}`,
+  message: `a history destination receives every event in order, so it does not support ${filters.join(", ")}`,
 };

@@ -35,24 +35,24 @@ export function incompletenessOf(destination: WrittenDestination, origin: Origin
         ...splitGroup(host),
         ...gateComplaints(destination, host),
       ];
-    const message = `A destination needs exactly one of ${hostNames.join(", ")}, webhook and history. Add one of them.${end}`;
+    const message = `A destination requires exactly one of ${hostNames.join(", ")}, webhook and history. Add one of them.${end}`;
     return [{ code: "DestinationType", message }];
   }
   const { url, urlSecretRef, auth, remember, format = "event", body } = withPreset(webhook);
   const complaints = [...presetComplaints(destination)];
   if (url === undefined && urlSecretRef === undefined) {
-    const message = `A webhook needs a url. Add webhook.url, or webhook.urlSecretRef.${end}`;
+    const message = `A webhook requires a url. Add webhook.url, or webhook.urlSecretRef.${end}`;
     complaints.push({ code: "MissingField", path: ["webhook", "url"], message });
   }
   if (auth?.body !== undefined && auth.body.field === undefined) {
-    const message = "auth.body needs the name of its field. Add it, like field: routing_key.";
+    const message = "auth.body requires a field name. Add it, for example field: routing_key.";
     complaints.push({ code: "MissingField", path: ["webhook", "auth", "body", "field"], message });
   }
   if (remember !== undefined)
     complaints.push(...complainOfMethod(webhook.method ?? "POST").map((it) => ({ ...it, path: ["webhook", "remember"] })));
   if (format === "template") {
     if (body !== undefined) return complaints;
-    const message = `format template needs a body. Add webhook.body.${end}`;
+    const message = `format: template requires a body. Add webhook.body.${end}`;
     return [...complaints, { code: "MissingField", path: ["webhook", "body"], message }];
   }
   return [...complaints, ...unusedFields(written.webhook ?? {})];
@@ -63,7 +63,7 @@ function splitGroup({ name, written }: ChosenHost): readonly Complaint[] {
   const { group, context = "" } = written.commitStatus ?? {};
   if (group !== "repository" || context === "" || !namesGitRepo(context)) return [];
   const message =
-    "group: repository is one status for all GitRepos, so its context cannot use gitRepo.name. Remove it from the context.";
+    "group: repository creates one status for all GitRepos, so its context cannot use gitRepo.name. Remove it from the context.";
   return [{ code: "UnusedField", path: [name, "commitStatus", "context"], message }];
 }
 
@@ -73,7 +73,7 @@ function unusedFields(webhook: WrittenWebhook): readonly Complaint[] {
   return (["body", "contentType"] as const).flatMap((field): Complaint[] => {
     if (webhook[field] === undefined) return [];
     const isText = webhook.contentType === undefined && looksLikeText(webhook.body ?? "");
-    const message = `${field} is used only with format template. Add format: template, or remove ${field}.${isText ? ` ${plainTextHint}` : ""}`;
+    const message = `${field} is used only with format: template. Add format: template, or remove ${field}.${isText ? ` ${plainTextHint}` : ""}`;
     return [{ code: "UnusedField", path: ["webhook", field], message }];
   });
 }

@@ -14,41 +14,41 @@ const labelKey = text({
   max: labelKeyMax,
   pattern: labelKeyPattern,
   code: "InvalidName",
-  allowed: 'the key of a label: letters, digits, "-", "_" and ".", at most 63 characters, after an optional "prefix/"',
+  allowed: 'a valid label key. Use letters, digits, "-", "_" and ".", at most 63 characters, after an optional "prefix/"',
 });
 const labelValue = text({
   min: 0,
   max: limits.labelValueMax,
   pattern: "^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$",
   code: "InvalidName",
-  allowed: 'the value of a label: letters, digits, "-", "_" and "."',
+  allowed: 'a valid label value. Use letters, digits, "-", "_" and "."',
 });
 
 const operators = ["In", "NotIn", "Exists", "DoesNotExist"] as const;
 
 const labelExpression = checked(
   z.strictObject({
-    key: labelKey.describe("Key of the label."),
+    key: labelKey.describe("Label key."),
     operator: z
       .enum(operators)
       .describe(
         "In and NotIn compare the label with values. Exists and DoesNotExist check only the key. NotIn also matches if the label is absent.",
       ),
-    values: z.array(labelValue).max(labelValuesMax).optional().describe("The values for In and NotIn."),
+    values: z.array(labelValue).max(labelValuesMax).optional().describe("Values for In and NotIn."),
   }),
   {
     complain: ({ operator, values = [] }) => {
       const needsValues = operator === "In" || operator === "NotIn";
       if (needsValues === values.length > 0) return [];
       const message = needsValues
-        ? `${operator} needs at least one value. Add values, or use Exists or DoesNotExist.`
-        : `${operator} takes no values. Remove values, or use In or NotIn.`;
+        ? `${operator} requires at least one value. Add values, or use Exists or DoesNotExist.`
+        : `${operator} does not accept values. Remove values, or use In or NotIn.`;
       return [{ code: "InvalidSelector", path: ["values"], message }];
     },
     cel: [
       {
         rule: "self.operator in ['In', 'NotIn'] ? has(self.values) && self.values.size() > 0 : !has(self.values) || self.values.size() == 0",
-        message: "In and NotIn need at least one value; Exists and DoesNotExist take none",
+        message: "In and NotIn require at least one value; Exists and DoesNotExist do not accept values",
         fieldPath: ".values",
       },
     ],
@@ -68,7 +68,7 @@ export const labelSelectorSchema = (whose: string) =>
           },
         ],
       }).describe(`Labels that ${whose} must have, with these values.`),
-      matchExpressions: z.array(labelExpression).max(labelTermsMax).describe("Conditions on labels; all must match."),
+      matchExpressions: z.array(labelExpression).max(labelTermsMax).describe("Label selector requirements. All must match."),
     })
     .partial()
-    .describe(`A standard Kubernetes label selector for ${whose}. All its conditions must match.`);
+    .describe(`Kubernetes label selector for ${whose}.`);

@@ -10,7 +10,7 @@ test.each([-1, 1.5, "3", "100%", "10 %", "all", true, {}])("%j is refused, with 
   const raw = { destinations, targets: [{ ...prod, maxOffline }] };
   const issues = notificationSpecSchema.safeParse(raw).error?.issues ?? [];
   expect(toProblems(notificationSpecSchema, { raw, issues }).map(formatProblem)).toEqual([
-    expect.stringMatching(/^targets\[0\]\.maxOffline: .* is not a whole number from 0, or a percentage/),
+    expect.stringMatching(/^targets\[0\]\.maxOffline: .* is not a non-negative integer or a percentage/),
   ]);
 });
 

@@ -15,14 +15,14 @@ const knownFields = new Set([...writtenFields, ...identityFields, ...lifecycleFi
 export function metadataProblems(raw: unknown): readonly Problem[] {
   const unknown = Object.keys(objectOf(objectOf(raw)["metadata"])).filter((it) => !knownFields.has(it));
   return unknown.slice(0, limits.problemsMax).map((field) => {
-    const message = `There is no field ${printable(field)} here. ${remedyFor(field)}`;
+    const message = `Unknown field ${printable(field)}. ${remedyFor(field)}`;
     return { code: "UnknownField", path: ["metadata", field], message };
   });
 }
 
 function remedyFor(field: string): string {
   if (Object.hasOwn(notificationSchema.shape.spec.shape, field)) return 'It belongs under "spec".';
-  if (Object.hasOwn(notificationSchema.shape, field)) return 'It belongs beside "metadata".';
+  if (Object.hasOwn(notificationSchema.shape, field)) return 'It belongs at the same level as "metadata".';
   const meant = nearest(field, knownFields);
   return meant === null ? `Remove it, or use one of ${writtenFields.join(", ")}.` : `Did you mean "${meant}"?`;
 }

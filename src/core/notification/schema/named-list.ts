@@ -16,7 +16,7 @@ function complainOfNames(what: string, list: readonly { readonly name: string }[
       seen.set(name, index);
       return [];
     }
-    const message = `${what} ${first} is also named ${printable(name)}. Give each ${what.toLowerCase()} a name of its own.`;
+    const message = `${what} ${first} is also named ${printable(name)}. Give each ${what.toLowerCase()} a unique name.`;
     return [{ code: "DuplicateName", path: [index, "name"], message }];
   });
 }

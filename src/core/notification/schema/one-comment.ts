@@ -34,7 +34,7 @@ export function complainOfComments({ destinations = [], targets = [] }: WrittenD
         const isInherited = text === undefined && inherited.has(name);
         if (isInherited || text === first.get(name)) return [];
         const path = ["targets", index, "destinations", position, host.name, ...shared[field]];
-        const message = `All targets share the comment of destination "${name}", so it has one ${field}. Write it in spec.destinations.`;
+        const message = `All targets share the comment of destination "${name}", so it can have only one ${field}. Set it in spec.destinations.`;
         return [{ code: "UnusedField", path, message }];
       });
     });

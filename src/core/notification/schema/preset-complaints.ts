@@ -46,7 +46,7 @@ function doubtMentions({ mentions = {} }: WrittenWebhook, { group }: Preset): re
   if (group === undefined) return [];
   return Object.entries(mentions).flatMap(([login, id]): Complaint[] => {
     const isGroup = /^on[-_]?call$/i.test(login) || (group.isDistinct === true && group.pattern.test(id));
-    const message = `mentions is for the authors of pull requests, and cannot mention a group. Write mentionGroup: ${printable(id)} beside preset.`;
+    const message = `mentions is for pull request authors and cannot mention a group. Set mentionGroup: ${printable(id)} at the same level as preset.`;
     return isGroup ? [{ code: "UnusedField", path: ["webhook", "mentions", login], message }] : [];
   });
 }
@@ -57,7 +57,7 @@ function complainOfGroup({ preset: name, mentionGroup }: WrittenWebhook, { group
   if (group === undefined)
     return [{ code: "UnusedField", path, message: `Preset ${name} cannot mention a group. Remove mentionGroup.` }];
   return [
-    { code: "InvalidName", path, message: `Preset ${name} cannot mention ${printable(mentionGroup)}. Write ${group.wanted}.` },
+    { code: "InvalidName", path, message: `Preset ${name} cannot mention ${printable(mentionGroup)}. Use ${group.wanted}.` },
   ];
 }
 
@@ -67,19 +67,21 @@ function complainOfAuth({ preset: name, auth = {} }: WrittenWebhook, preset: Pre
   return Object.entries(preset.example.auth ?? {}).flatMap(([kind, { secretRef }]): Complaint[] => {
     if (kind in auth) return [];
     const example = `auth: { ${kind}: { secretRef: { name: ${secretRef.name}, key: ${secretRef.key} } } }`;
-    return [{ code: "MissingField", path: ["webhook", "auth"], message: `Preset ${name} needs auth.${kind}. Write ${example}.` }];
+    return [
+      { code: "MissingField", path: ["webhook", "auth"], message: `Preset ${name} requires auth.${kind}. Set ${example}.` },
+    ];
   });
 }
 
 function complainOfChannel({ preset: name, channel }: WrittenWebhook, { example }: Preset): readonly Complaint[] {
   const path = ["webhook", "channel"];
   if (channel === undefined && example.channel !== undefined) {
-    const message = `Preset ${name} needs a channel. Add it in quotes, like channel: "${example.channel}".`;
+    const message = `Preset ${name} requires a channel. Add it in quotes, for example channel: "${example.channel}".`;
     return [{ code: "MissingField", path, message }];
   }
   if (channel === undefined || example.channel !== undefined) return [];
   const withChannel = presetNames.filter((it) => presets[it].example.channel !== undefined);
-  const message = `Preset ${name} cannot choose a channel. Remove channel, or use ${oneOf(withChannel)}.`;
+  const message = `Preset ${name} does not support setting a channel. Remove channel, or use ${oneOf(withChannel)}.`;
   return [{ code: "UnusedField", path, message }];
 }
 
@@ -91,7 +93,7 @@ function complainOfEvents({ events = [], webhook }: WrittenDestination, preset: 
   if (preset.when === undefined) return [];
   return events.flatMap((event, index): Complaint[] => {
     if (isAppEvent(event) || preset.events.includes(event)) return [];
-    const message = `Preset ${webhook?.preset} reports failing apps, and cannot report ${event}. Give that event a destination of its own.`;
+    const message = `Preset ${webhook?.preset} reports failing apps, and cannot report ${event}. Use a separate destination for that event.`;
     return [{ code: "EventNotTheirs", path: ["events", index], message }];
   });
 }

@@ -4,15 +4,15 @@ import { toldOf } from "../../../../test/modules/notifications/told-of.ts";
 const head = "apiVersion: signalman.dev/v1alpha1\nkind: Notification\nmetadata: { name: x }\n";
 
 test.each([
-  ["spec:", "Found nothing; expected an object. Write one of its fields under it: suspend, "],
-  ["spec: { destinations: }", "Found nothing; expected a list. Write a value, or remove the field."],
+  ["spec:", "Found nothing; expected an object. Set one of its fields: suspend, "],
+  ["spec: { destinations: }", "Found nothing; expected a list. Set a value, or remove the field."],
   [
     "spec: { timing: , destinations: [{ name: a, github: { commitStatus: {} } }] }",
-    "Write {} to set no fields, or remove the field.",
+    "Use {} for an empty object, or remove the field.",
   ],
   [
     "spec: { destinations: [{ name: a, webhook: { url: https://a.example, auth: } }] }",
-    "Write one of its fields under it: bearer, basic, header, body, or remove the field.",
+    "Set one of its fields: bearer, basic, header, body, or remove the field.",
   ],
   [
     "spec: { destinations: [{ name: a, webhook: { url: https://a.example, signing: } }] }",

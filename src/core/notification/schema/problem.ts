@@ -16,8 +16,8 @@ type Path = readonly (string | number)[];
 
 /** Fields that only a ClusterNotification has, each with the remedy for a Notification that sets it. */
 const clusterOnly: Readonly<Record<string, string>> = {
-  namespaces: "Only a ClusterNotification has it; a Notification is about the GitRepos of its own namespace.",
-  namespace: "Only a ClusterNotification has it; a Notification reads the Secrets of its own namespace.",
+  namespaces: "Only a ClusterNotification has this field; a Notification selects GitRepos in its own namespace.",
+  namespace: "Only a ClusterNotification has this field; a Notification reads Secrets in its own namespace.",
 };
 
 /**
@@ -74,7 +74,7 @@ function problemsOf(issue: Issue, place: Place): readonly Problem[] {
     case "invalid_value":
       if (value === undefined)
         return [
-          problem("MissingField", `${printable(String(path.at(-1)))} is required. Add it: ${oneOf(issue.values.map(String))}.`),
+          problem("MissingField", `${printable(String(path.at(-1)))} is required. Set it to ${oneOf(issue.values.map(String))}.`),
         ];
       return [problem("UnknownValue", unknownValue(place, issue.values.map(String)))];
     case "too_small":
@@ -106,26 +106,27 @@ function fillObject(place: Place): string {
   const choice = typeof place.value === "string" ? fields : required;
   const end = `${orRemove(place)}.`;
   if (needed.length > 0) return `Add its required fields: ${needed.join(", ")}${end}`;
-  return choice.length > 0 ? `Write one of its fields under it: ${choice.join(", ")}${end}` : `Write {} to set no fields${end}`;
+  return choice.length > 0 ? `Set one of its fields: ${choice.join(", ")}${end}` : `Use {} for an empty object${end}`;
 }
 
 /** The remedy for a field that users often guess, and that is not a misspelling; null for any other. */
 function explainGuess(key: string, { schema, path, value }: Place): string | null {
   const fields = fieldsOf(schemaAt(schema, path)) ?? {};
   if (Object.hasOwn(clusterOnly, key)) return `${clusterOnly[key]} Remove it.`;
-  if (/^(?:forgejo|codeberg)$/i.test(key) && Object.hasOwn(fields, "gitea")) return `Forgejo has Gitea's API: write "gitea".`;
+  if (/^(?:forgejo|codeberg)$/i.test(key) && Object.hasOwn(fields, "gitea"))
+    return `Forgejo implements the Gitea API: use "gitea".`;
   if (/^stages?$/.test(key) && (Object.hasOwn(fields, "targets") || path.at(-1) === "match"))
     return stageHint(valueAt(value, [key, 0, "name"]) ?? valueAt(value, [key]));
   const reference = `${key}SecretRef`;
   if (!Object.hasOwn(fields, reference)) return null;
-  return `Store the value in a Secret, and write ${reference}: ${shapeOf(schema, [...path, reference])}.`;
+  return `Store the value in a Secret, and set ${reference}: ${shapeOf(schema, [...path, reference])}.`;
 }
 
 function unknownField(key: string, place: Place): string {
   const { schema, path } = place;
   const fields = fieldsOf(schemaAt(schema, path)) ?? {};
   const names = Object.keys(fields);
-  const unknown = `There is no field ${printable(key)} here.`;
+  const unknown = `Unknown field ${printable(key)}.`;
   const remedy = explainGuess(key, place);
   if (remedy !== null) return `${unknown} ${remedy}`;
   const former = formerEventsNames.some((it) => it === key);
@@ -137,10 +138,12 @@ function unknownField(key: string, place: Place): string {
     return `${unknown} It belongs under "${owner}"${meant === null ? "." : `; or did you mean "${meant}"?`}`;
   const beside = path.at(-1);
   const parentFields = fieldsOf(schemaAt(schema, path.slice(0, -1))) ?? {};
-  if (typeof beside === "string" && Object.hasOwn(parentFields, key)) return `${unknown} It belongs beside "${beside}".`;
-  if (former && Object.hasOwn(parentFields, "events")) return `${unknown} It belongs beside "${beside}", and is named "events".`;
+  if (typeof beside === "string" && Object.hasOwn(parentFields, key))
+    return `${unknown} It belongs at the same level as "${beside}".`;
+  if (former && Object.hasOwn(parentFields, "events"))
+    return `${unknown} It belongs at the same level as "${beside}", and is named "events".`;
   if (meant !== null) return `${unknown} Did you mean "${meant}"?`;
-  return `${unknown} ${names.length === 0 ? "It takes no fields; write {}." : `Allowed: ${names.join(", ")}.`}`;
+  return `${unknown} ${names.length === 0 ? "This object has no fields; use {}." : `Allowed: ${names.join(", ")}.`}`;
 }
 
 const typeNames: Readonly<Record<string, string>> = {
@@ -155,11 +158,11 @@ const typeNames: Readonly<Record<string, string>> = {
 function missing({ schema, raw, path }: Place, expected: string): string {
   const name = path.at(-1) ?? "object";
   const required = `${printable(String(name))} is required.`;
-  if (expected !== "object") return `${required} Add it: ${typeNames[expected] ?? expected}.`;
+  if (expected !== "object") return `${required} Set it to ${typeNames[expected] ?? expected}.`;
   const { needed, choice } = contentOf(schema, path);
   const shape = needed.length > 0 ? shapeOf(schema, path) : `an object${choice.length > 0 ? ` with ${oneOf(choice)}` : ""}`;
   const hint = name === "match" ? ` ${stageHint(valueAt(raw, [...path.slice(0, -1), "name"]))}` : "";
-  return `${required} Add it: ${shape}.${hint}`;
+  return `${required} Set it to ${shape}.${hint}`;
 }
 
 /** An object's required fields as YAML: `{ name: …, key: … }`. */
@@ -173,13 +176,13 @@ function wrongType(place: Place, expected: string): Problem {
   const wanted = typeNames[expected] ?? expected;
   const isDuration = isDurationText(schemaAt(place.schema, path));
   let remedy = "";
-  if (expected === "array" && value !== null) remedy = ' Begin each entry with "- ".';
-  else if (expected === "string" && typeof value === "number" && isDuration) remedy = ` Add a unit, for instance "${value}s".`;
+  if (expected === "array" && value !== null) remedy = ' Start each entry with "- ".';
+  else if (expected === "string" && typeof value === "number" && isDuration) remedy = ` Add a unit, for example "${value}s".`;
   else if (expected === "string" && value !== null && typeof value !== "object") remedy = " Put it in quotes.";
-  else if (isSecretAsUrl(place)) remedy = " For a URL in a Secret, write urlSecretRef in place of url.";
-  else if (path.at(-1) === "webhook" && typeof value === "string") remedy = " Write the address under it, as url.";
+  else if (isSecretAsUrl(place)) remedy = " For a URL in a Secret, use urlSecretRef instead of url.";
+  else if (path.at(-1) === "webhook" && typeof value === "string") remedy = " Put the URL in its url field.";
   else if (wanted === "an object" && !Array.isArray(value)) remedy = ` ${fillObject(place)}`;
-  else if (value === null) remedy = ` Write a value${orRemove(place)}.`;
+  else if (value === null) remedy = ` Set a value${orRemove(place)}.`;
   else if (expected === "boolean" && (value === "true" || value === "false")) remedy = " Remove the quotes.";
   return { code: "WrongType", path, message: `Found ${shown(path, value)}; expected ${wanted}.${remedy}` };
 }
@@ -198,9 +201,9 @@ function shown(path: Path, value: unknown): string {
 }
 
 function unknownValue({ path, value }: Place, allowed: readonly string[]): string {
-  if (path.at(-2) === "events" && typeof value === "string") return `There is no event ${found(value)}. ${suggestEvent(value)}`;
+  if (path.at(-2) === "events" && typeof value === "string") return `Unknown event ${found(value)}. ${suggestEvent(value)}`;
   const meant = typeof value === "string" ? nearest(value, allowed) : null;
-  const hint = path.at(-1) === "format" ? ` For a body of your own, set format: template. ${plainTextHint}` : "";
+  const hint = path.at(-1) === "format" ? ` For a custom body, set format: template. ${plainTextHint}` : "";
   const suggestion = meant === null ? hint : ` Did you mean "${meant}"?`;
   return `Found ${found(value)}; expected ${oneOf(allowed)}.${suggestion}`;
 }

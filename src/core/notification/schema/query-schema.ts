@@ -6,8 +6,8 @@ const word = (what: string, code: "InvalidName" | "InvalidUrl") =>
   text({ max: 100, pattern: "^[A-Za-z0-9_.~-]+$", code, allowed: `${what}. Use letters, digits and _ . ~ -`, isSecret: true });
 
 /** Names and values need no encoding, so they are put into a URL as they are. */
-export const querySchema = mapOf(word("the name of a parameter", "InvalidName"), word("the value of a parameter", "InvalidUrl"), {
+export const querySchema = mapOf(word("a valid parameter name", "InvalidName"), word("a valid parameter value", "InvalidUrl"), {
   max: parametersMax,
 }).describe(
-  'Parameters to set in the URL, also in one from a Secret, like wait: "true". Its other parameters stay. They are no templates. Default: none.',
+  'Query parameters to set in the URL (including a URL from a Secret), such as wait: "true". Other parameters are preserved. Templates are not supported.',
 );

@@ -13,27 +13,27 @@ export const apiGroup = "signalman.dev";
 export const apiVersion = "signalman.dev/v1alpha1";
 
 const common = {
-  suspend: z.boolean().optional().describe("true mutes the whole Notification. Default false."),
+  suspend: z.boolean().optional().describe("Mutes the entire Notification. Default: false."),
   timing: timingSchema.optional(),
   maxOffline: maxOfflineSchema
     .optional()
     .describe(
-      'How many offline clusters an outcome may leave out: a number, or a percentage such as "10%" (rounded down). Never all, and never one that failed. Default 0.',
+      'Maximum number of offline clusters to exclude from an outcome, or a percentage such as "10%" (rounded down). Never excludes a failed cluster or all clusters. Default: 0.',
     ),
-  targetsFrom: objectName("the name of a Notification")
+  targetsFrom: objectName("a valid Notification name")
     .optional()
     .describe(
-      "The name of a Notification of this namespace, or of a ClusterNotification, whose targets this one has too, with their match, timing, maxOffline and modified. An entry of targets changes the one of the same name.",
+      "Name of a Notification in this namespace, or of a ClusterNotification, to inherit targets from (match, timing, maxOffline and modified). Entries in targets override inherited targets with the same name.",
     ),
   modified: z
     .enum(["failure", "ignore"])
     .optional()
     .describe(
-      "How to treat live resources that differ from the commit: report a failure after errorGrace, or ignore fields that differ. Default failure.",
+      "How to handle live resources that differ from the commit: report a failure after errorGrace, or ignore the modified fields. Default: failure.",
     ),
 };
 
-const listDescription = `The destinations that receive messages: 1 to ${limits.destinationsMax}.`;
+const listDescription = "Destinations that receive messages.";
 
 const emptySpec = {
   code: "MissingField",
@@ -44,16 +44,16 @@ const emptySpec = {
 export const notificationSpecSchema = checked(
   z.strictObject({
     ...common,
-    overrides: objectName("the name of a Notification")
+    overrides: objectName("a valid Notification name")
       .optional()
       .describe(
-        "The name of the ClusterNotification, or of a Notification of this namespace, that this one overrides for the GitRepos that it selects. Default: the ClusterNotification of the same name.",
+        "Name of the ClusterNotification, or Notification in this namespace, to override for the selected GitRepos. Default: the ClusterNotification with the same name.",
       ),
     gitRepos: gitReposSchema.optional(),
     helmOps: helmOpsSchema.optional(),
     destinations: namedList("Destination", destinationSchema, limits.destinationsMax)
       .optional()
-      .describe(`${listDescription} Optional in an override, or if a target has some.`),
+      .describe(`${listDescription} Optional in an override, or if a target defines destinations.`),
     targets: targetsSchema.optional(),
   }),
   { complain: (spec) => (Object.keys(spec).length === 0 ? [emptySpec] : complainOfComments(spec)) },

@@ -20,5 +20,5 @@ export function suggestEvent(written: string): string {
   const [synonym] = subject === "" ? [] : alike.filter((it) => ofSubject.includes(it));
   const meant = synonym ?? nearest(written, eventTypes);
   if (meant !== null) return `Did you mean "${meant}"?`;
-  return subject === "" && alike.length > 0 ? `Did you mean ${oneOf(alike)}?` : `Write ${oneOf(ofSubject)}.`;
+  return subject === "" && alike.length > 0 ? `Did you mean ${oneOf(alike)}?` : `Use ${oneOf(ofSubject)}.`;
 }

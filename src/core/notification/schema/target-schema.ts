@@ -15,7 +15,7 @@ const clusterName = text({
   max: limits.labelValueMax,
   pattern: "^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$",
   code: "InvalidName",
-  allowed: 'the name of a Cluster. Use letters, digits, "-", "_" and "."',
+  allowed: 'a valid Cluster name. Use letters, digits, "-", "_" and "."',
 });
 
 const choices = ["clusterName", "clusterGroup", "clusterSelector"] as const;
@@ -24,8 +24,8 @@ const match = checked(
   z
     .strictObject({
       clusterName: clusterName.describe("The Cluster's metadata.name, or its display name in Rancher."),
-      clusterGroup: objectName("the name of a ClusterGroup").describe(
-        "The name of a ClusterGroup that contains the Cluster, in the Cluster's namespace.",
+      clusterGroup: objectName("a valid ClusterGroup name").describe(
+        "Name of a ClusterGroup that contains the Cluster, in the Cluster's namespace.",
       ),
       clusterSelector: labelSelectorSchema("the Clusters"),
     })
@@ -39,7 +39,7 @@ const match = checked(
     cel: [
       {
         rule: choices.map((it) => `has(self.${it})`).join(" || "),
-        message: "at least one of clusterName, clusterGroup and clusterSelector is needed",
+        message: "at least one of clusterName, clusterGroup and clusterSelector is required",
       },
     ],
   },
@@ -49,19 +49,19 @@ const match = checked(
 
 const common = {
   name: dnsLabel("a valid name", limits.destinationNameMax).describe(
-    "The target's name, unique in the Notification. Default status contexts end with it, and the target's streams are stored under it.",
+    "Target name, unique in the Notification. Appended to default status contexts. Streams are stored under this name.",
   ),
-  suspend: z.boolean().optional().describe("true mutes the target. Default false."),
+  suspend: z.boolean().optional().describe("Mutes the target. Default: false."),
   timing: timingSchema.optional(),
   maxOffline: maxOfflineSchema.optional().describe("Overrides spec.maxOffline for this target."),
   modified: z.enum(["failure", "ignore"]).optional().describe("Overrides spec.modified for this target."),
 };
 
 const destinationsDescription =
-  "Overrides for this target. An entry changes the destination of the same name, field by field. An entry with a new name adds a destination for this target only.";
+  "Destination overrides for this target. An entry is merged field by field into the destination with the same name. A new name adds a destination for this target only.";
 const listDescription =
-  "Stages: groups of clusters that are reported separately. GitRepoReady for a target means that all its clusters are ready. " +
-  "Clusters that match no target form the unnamed target.";
+  "Groups of clusters, usually stages, that are reported separately. GitRepoReady for a target means that all its clusters are ready. " +
+  "Clusters that match no target belong to the unnamed target.";
 
 const target = z.strictObject({
   ...common,

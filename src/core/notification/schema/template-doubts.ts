@@ -106,7 +106,7 @@ function foreignPlaceholders({ source, shape }: PlacedTemplate): readonly Templa
     const field = shapeAt(shape, name);
     if (field === null) continue;
     const tag = field.kind === "object" ? `{{json ${name}}}` : `{{${name}}}`;
-    const message = `${text} is sent as it is written. To insert the field, write ${tag}.`;
+    const message = `${text} is sent as literal text. To insert the field, use ${tag}.`;
     return [{ code: "TemplateSyntax", ...positionAt(source, index), message }];
   }
   return [];

@@ -12,17 +12,17 @@ const notReadyDeadlineMinMs = 1_000;
 export const timingSchema = z
   .strictObject({
     settle: durationText({ minMs: 0, maxMs: settleMaxMs }).describe(
-      "How long everything must stay ready before a success is reported. Default 15s.",
+      "How long all resources must stay ready before success is reported. Default: 15s.",
     ),
     errorGrace: durationText({ minMs: 0, maxMs: deadlineMaxMs }).describe(
-      "How long an error on a cluster may last before it counts as a failure. Fleet recovers from many errors by itself. Values below 10s count as 10s. Default 3m, and 10s for errors that no retry fixes, such as an invalid manifest.",
+      "How long a cluster error can last before it is reported as a failure. Fleet often recovers automatically. Values below 10s are treated as 10s. Default: 3m, or 10s for permanent errors such as an invalid manifest.",
     ),
     notReadyDeadline: durationText({ minMs: notReadyDeadlineMinMs, maxMs: deadlineMaxMs }).describe(
-      "How long a bundle may stay not ready, or a rollout make no progress, before it counts as a failure. Default 10m.",
+      "How long a bundle can remain not ready, or a rollout can stall, before it is reported as failed. Default: 10m.",
     ),
     maxHold: durationText({ minMs: 0, maxMs: deadlineMaxMs }).describe(
-      "How long a webhook message waits if the git host cannot be asked which commit is newer. Default 10m.",
+      "How long a webhook message is delayed if the git host cannot be queried for the commit order. Default: 10m.",
     ),
   })
   .partial()
-  .describe("The durations that decide when a rollout counts as deployed or failed.");
+  .describe("Durations that determine when a rollout is considered deployed or failed.");

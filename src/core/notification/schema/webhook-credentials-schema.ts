@@ -9,71 +9,70 @@ const fieldName = text({
   max: 64,
   pattern: "^[-_a-zA-Z0-9]+$",
   code: "InvalidName",
-  allowed: 'the name of a top-level field. Use letters, digits, "-" and "_"',
+  allowed: 'a valid top-level field name. Use letters, digits, "-" and "_"',
 });
 
 /** The credentials that are sent to the receiver. */
 export function authSchema(secret: SecretSchema) {
   const bearer = z
     .strictObject({ secretRef: secret.describe("The token.") })
-    .describe("Authorization: Bearer, with a token from a Secret.");
+    .describe("Bearer authentication with a token from a Secret.");
   const basic = z
     .strictObject({
-      usernameSecretRef: secret.describe("The user name."),
+      usernameSecretRef: secret.describe("The username."),
       passwordSecretRef: secret.describe("The password."),
     })
-    .describe("Authorization: Basic, with a user name and password from a Secret.");
+    .describe("Basic authentication with a username and password from a Secret.");
   const header = z
     .strictObject({
-      name: headerNameSchema.describe("Name of the header, such as X-Api-Key, or Authorization for a custom scheme."),
-      secretRef: secret.describe("The header's whole value."),
+      name: headerNameSchema.describe("Header name, such as X-Api-Key, or Authorization for a custom scheme."),
+      secretRef: secret.describe("The full header value."),
     })
     .describe("A header whose value comes from a Secret.");
   const body = z
     .strictObject({
       field: fieldName
         .optional()
-        .describe(
-          "Name of the field, such as routing_key. Leave it out of the template. Required, unless the preset supplies it.",
-        ),
-      secretRef: secret.describe("The field's value."),
+        .describe("Field name, such as routing_key. Omit the field from the template. Required unless the preset provides it."),
+      secretRef: secret.describe("The field value."),
     })
-    .describe("A field whose value comes from a Secret. It is added at the top level of a JSON or form body.");
+    .describe("A top-level field added to a JSON or form body, with its value from a Secret.");
   return checked(z.strictObject({ bearer, basic, header, body }).partial(), {
     complain: (auth) => complainOfChoice(auth, { code: "InvalidAuth", owner: "auth", choices: authKinds }),
     cel: [
       {
         rule: `[${authKinds.map((it) => `has(self.${it})`).join(", ")}].filter(it, it).size() == 1`,
-        message: "exactly one of bearer, basic, header and body is needed",
+        message: "exactly one of bearer, basic, header and body is required",
       },
     ],
-  }).describe("The request's authentication. Exactly one of bearer, basic, header and body.");
+  }).describe("Request authentication. Set exactly one of bearer, basic, header or body.");
 }
 
 export function signingSchema(secret: SecretSchema) {
   return z
     .strictObject({
-      secretRef: secret.describe("The secret: whsec_ and the base64 of 24 to 64 random bytes."),
-      previousSecretRef: secret
-        .optional()
-        .describe("The previous secret, during a rotation. Requests are then signed with both secrets."),
+      secretRef: secret.describe("Signing secret: whsec_ followed by 24 to 64 random bytes in base64."),
+      previousSecretRef: secret.optional().describe("Previous secret, for rotation. Requests are signed with both secrets."),
     })
-    .describe("Signs requests according to Standard Webhooks 1.0, in the header webhook-signature.");
+    .describe("Signs requests according to Standard Webhooks 1.0, in the webhook-signature header.");
 }
 
 export function tlsSchema(secret: SecretSchema) {
   const fields = {
-    caSecretRef: secret.describe("The CA certificates (PEM) to trust, in place of the system's."),
+    caSecretRef: secret.describe("CA certificates (PEM) to trust instead of the system certificates."),
     clientCertSecretRef: secretWithoutKey(secret).describe(
-      "A Secret of type kubernetes.io/tls with the client certificate (tls.crt) and its key (tls.key).",
+      "A kubernetes.io/tls Secret with the client certificate (tls.crt) and key (tls.key).",
     ),
   };
   return checked(z.strictObject(fields).partial(), {
     complain: (tls) => (Object.keys(tls).length > 0 ? [] : [emptyTls]),
     cel: [
-      { rule: "has(self.caSecretRef) || has(self.clientCertSecretRef)", message: "caSecretRef or clientCertSecretRef is needed" },
+      {
+        rule: "has(self.caSecretRef) || has(self.clientCertSecretRef)",
+        message: "caSecretRef or clientCertSecretRef is required",
+      },
     ],
-  }).describe("The private CA to trust for the receiver, and the client certificate.");
+  }).describe("TLS settings for the receiver.");
 }
 
 const emptyTls: Complaint = {

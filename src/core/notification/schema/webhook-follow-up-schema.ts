@@ -15,16 +15,16 @@ const nameMax = 32;
 const namePattern = "^[a-z][a-zA-Z0-9]*$";
 
 const expression = (allowed: string, complain: (value: string) => Complaint | null) =>
-  text({ max: limits.conditionMax, code: "MissingField", allowed: `an expression. Write ${allowed}`, complain });
+  text({ max: limits.conditionMax, code: "MissingField", allowed: `a valid expression. Specify ${allowed}`, complain });
 
 export const rememberSchema = mapOf(
   text({
     max: nameMax,
     pattern: namePattern,
     code: "InvalidName",
-    allowed: "the name of a value. Use letters and digits, and begin with a small letter",
+    allowed: "a valid name. Use letters and digits, and start with a lowercase letter",
   }),
-  expression("where the value is in the answer, like answer.id", (value) =>
+  expression("where the value is in the response, such as answer.id", (value) =>
     conditionComplaint(value, answerRoot, wantedResults.value),
   ),
   {
@@ -32,17 +32,17 @@ export const rememberSchema = mapOf(
     complain: (values) => {
       return Object.keys(values).length > 0
         ? []
-        : [{ code: "TooFew", message: "It names no value. Add one, like id: answer.id." }];
+        : [{ code: "TooFew", message: "At least one value is required. Add one, for example id: answer.id." }];
     },
     cel: [
       {
         rule: `size(self) > 0 && self.all(name, name.size() <= ${nameMax} && name.matches('${namePattern}'))`,
-        message: "at least one value is needed, each with a name of letters and digits that begins with a small letter",
+        message: "at least one value is required; names must be alphanumeric and start with a lowercase letter",
       },
     ],
   },
 ).describe(
-  "Values to keep from the answer to the first request, by name: CEL expressions over `answer`, each giving a string or a whole number. followUp reads them as remembered.NAME.",
+  "Named values to save from the response to the first request. Each is a CEL expression on `answer` that returns a string or integer. Available in followUp as remembered.NAME.",
 );
 
 export function complainOfUnsentBody({
@@ -53,28 +53,32 @@ export function complainOfUnsentBody({
   body?: string | undefined;
 }): readonly Complaint[] {
   if (body === undefined || method === undefined || hasBody(method)) return [];
-  return [{ code: "UnusedField", path: ["body"], message: `${method} sends no body. Remove it, or write method: POST.` }];
+  return [
+    { code: "UnusedField", path: ["body"], message: `${method} requests have no body. Remove the body, or set method: POST.` },
+  ];
 }
 
 export const unsentBodyCel: CelRule = {
   rule: "!has(self.body) || !has(self.method) || !(self.method in ['GET', 'HEAD'])",
-  message: "GET and HEAD send no body",
+  message: "GET and HEAD requests have no body",
   fieldPath: ".body",
 };
 
 const request = checked(
   z
     .strictObject({
-      when: expression("when to send this request, like rollout.failure != null", conditionComplaint).describe(
-        "A CEL expression over the event's data. The request is sent only if it is true. Default: always.",
+      when: expression("when to send this request, such as rollout.failure != null", conditionComplaint).describe(
+        "CEL expression evaluated against the event data. If set, the request is sent only when it is true.",
       ),
-      method: z.enum(webhookMethods).describe("The request's method. Default: the webhook's."),
+      method: z.enum(webhookMethods).describe("HTTP method. Default: the webhook's method."),
       path: webhookPathSchema.describe(
-        "A template. With a leading / it replaces the path and query of the webhook's URL; without, it is appended to that path. Default: the webhook's URL.",
+        "Path template. With a leading /, it replaces the path and query of the webhook URL; otherwise it is appended to the path. Default: the webhook URL.",
       ),
-      body: text({ max: limits.templateSourceMax, code: "MissingField", allowed: "a template. Write the body to send" }).describe(
-        "A template of the webhook's contentType. Default: the body that the first request would have for this message.",
-      ),
+      body: text({
+        max: limits.templateSourceMax,
+        code: "MissingField",
+        allowed: "a valid template. Specify the body to send",
+      }).describe("Body template, in the webhook's contentType. Default: the webhook's body, rendered for this message."),
     })
     .partial(),
   { complain: complainOfUnsentBody, cel: [unsentBodyCel] },
@@ -86,37 +90,39 @@ export const followUpSchema = z
       .enum(followUpScopes)
       .optional()
       .describe(
-        "commit: later messages of the same commit follow up. failure: only a failure makes the first request, and all messages until its end follow up. Default commit.",
+        "With commit, later messages about the same commit are sent as follow-ups. With failure, only a failure sends the first request, and later messages are sent as follow-ups until the failure is resolved. Default: commit.",
       ),
-    lostWhen: expression("how the receiver says that the message is gone, like status == 404", (value) =>
+    lostWhen: expression("how the receiver reports a deleted message, such as status == 404", (value) =>
       conditionComplaint(value, responseRoot),
     )
       .optional()
       .describe(
-        "A CEL expression over `status` and `answer` of a refused follow-up. If it is true, the first request is sent again. Default: status in [301, 404, 410].",
+        "CEL expression evaluated against `status` and `answer` when a follow-up is rejected. If it is true, the first request is resent. Default: status in [301, 404, 410].",
       ),
     requests: z
       .array(request)
       .min(1)
       .max(requestsMax)
-      .describe(
-        "Sent in this order, to the webhook's host and with its headers and credentials. If one fails, all are repeated.",
-      ),
+      .describe("Requests sent in order to the webhook's host, with its headers and credentials. If one fails, all are retried."),
   })
-  .describe("The requests for later messages, which continue what the first request made: an edit, a reply. Needs remember.");
+  .describe("Requests for later messages, for example to edit or reply to the first message. Requires remember.");
 
 /** Refuses `remember` with GET or HEAD. A Notification's author could otherwise read from servers that only Signalman reaches. */
 export function complainOfMethod(method: WebhookMethod): readonly Complaint[] {
   if (hasBody(method)) return [];
-  const message = `${method} makes nothing to follow up. Write method: POST, or remove remember and followUp.`;
+  const message = `${method} requests cannot have follow-ups. Set method: POST, or remove remember and followUp.`;
   return [{ code: "UnusedField", path: ["remember"], message }];
 }
 
 export const followUpCel: readonly CelRule[] = [
-  { rule: "has(self.remember) == has(self.followUp)", message: "remember and followUp need each other", fieldPath: ".remember" },
+  {
+    rule: "has(self.remember) == has(self.followUp)",
+    message: "remember and followUp must be set together",
+    fieldPath: ".remember",
+  },
   {
     rule: "!has(self.remember) || !has(self.method) || !(self.method in ['GET', 'HEAD'])",
-    message: "GET and HEAD make nothing to follow up",
+    message: "GET and HEAD requests cannot have follow-ups",
     fieldPath: ".remember",
   },
 ];

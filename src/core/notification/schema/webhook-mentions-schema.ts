@@ -6,7 +6,7 @@ const login = text({
   max: 255,
   pattern: String.raw`^[A-Za-z0-9_][A-Za-z0-9_.-]*(\[[Bb][Oo][Tt]\])?$`,
   code: "InvalidName",
-  allowed: 'a login on the git host. Write it without "@", like ada or renovate[bot]',
+  allowed: 'a valid git host username. Omit the "@", for example ada or renovate[bot]',
 });
 
 /** The id of a person or a group in the chat. It is inserted into markup without escaping, so it may not contain markup characters. */
@@ -15,13 +15,13 @@ const id = (example: string) =>
     max: 128,
     pattern: "^[A-Za-z0-9][A-Za-z0-9_.@+-]*$",
     code: "InvalidName",
-    allowed: `an id in the chat. Write it without "<@" or "@" in front, like ${example}`,
+    allowed: `a valid chat ID. Omit the leading "<@" or "@", for example ${example}`,
   });
 
 export const mentionsSchema = mapOf(login, id("U0123456789"), { max: loginsMax }).describe(
-  "Maps a login on the git host, in upper or lower case, to that person's id in the chat, like ada: U0123456789. Templates read the authors of a message's pull requests and pushed commits as mentions. Default: none.",
+  "Maps git host usernames (case-insensitive) to chat user IDs, such as ada: U0123456789. Matching authors of pull requests and pushed commits are available in templates as mentions.",
 );
 
 export const mentionGroupSchema = id("S0123456789").describe(
-  "The group that each failure mentions, such as whoever is on call: the id of a Slack user group or a Discord role, or the name of a Mattermost group. Templates read it as mentionGroup. Default: none.",
+  "Group to mention on failures, such as the on-call team: a Slack user group ID, Discord role ID or Mattermost group name. Available in templates as mentionGroup.",
 );

@@ -30,20 +30,20 @@ import { querySchema } from "./query-schema.ts";
 export const webhookTimeoutMinMs = 1_000;
 export const webhookTimeoutMaxMs = 30_000;
 
-const perCommitNeeds = "perCommit needs format template, and no followUp";
+const perCommitNeeds = "perCommit requires format: template and cannot be used with followUp";
 
 const body = text({
   max: limits.templateSourceMax,
   code: "MissingField",
-  allowed: "a template. Write the body to send",
-}).describe("The request's body for format template: a Handlebars template over the event's data.");
+  allowed: "a valid template. Specify the body to send",
+}).describe("Request body for format: template. A Handlebars template rendered with the event data.");
 
 const channel = text({
   max: limits.headerValueMax,
   code: "MissingField",
-  allowed: 'a channel. Write its name or id in quotes, like "#deploys"',
+  allowed: 'a valid channel. Specify its name or ID in quotes, such as "#deploys"',
   complain: (value) => templateComplaints(value, { contentType: "text/plain" })[0] ?? null,
-}).describe("The channel in which a preset's bot posts. It is a template, and the other templates read its result as `channel`.");
+}).describe("Channel that the preset's bot posts to. Can be a template. Available in other templates as `channel`.");
 
 /** The header that is sent for text/plain is accepted too. It is parsed as text/plain, so that both make the same rule. */
 const contentType = z
@@ -54,23 +54,23 @@ const fields = (secret: SecretSchema) => ({
   preset: z
     .enum(presetNames)
     .describe(
-      "The receiver's service. It supplies the body, the events and what else that service needs. `when` narrows it, and other written fields win.",
+      "Provides the body, events and other settings for a service. `when` is combined with the preset's filter; other fields override the preset.",
     ),
   channel,
   url: webhookUrlSchema.describe(
-    "The receiver's URL: http or https. The part after the host may be a template; inserted values are percent-encoded.",
+    "HTTP(S) URL of the receiver. The part after the host can be a template; inserted values are percent-encoded.",
   ),
-  urlSecretRef: secret.describe("The receiver's URL from a Secret, instead of url. It cannot be a template."),
+  urlSecretRef: secret.describe("Receiver URL from a Secret, instead of url. Cannot be a template."),
   query: querySchema,
-  method: z.enum(webhookMethods).describe("The request's method. Default POST. GET and HEAD send no body."),
+  method: z.enum(webhookMethods).describe("HTTP method. GET and HEAD requests have no body. Default: POST."),
   headers: headersSchema,
   format: z
     .enum(webhookFormats)
     .describe(
-      "event sends the documented JSON of the event, cloudevents the same as a CloudEvent (1.0, structured), template sends body. Default event.",
+      "event sends the event as JSON. cloudevents sends it as a structured CloudEvent 1.0. template sends the rendered body. Default: event.",
     ),
   contentType: contentType.describe(
-    "The body's content type for format template. Inserted values are escaped for this type, and a JSON body is checked before it is sent. text/plain is sent as text/plain; charset=utf-8, and both spellings are accepted. Default application/json.",
+    "Content type for format: template. Inserted values are escaped accordingly, and JSON is validated before sending. text/plain is always sent with charset=utf-8. Default: application/json.",
   ),
   body,
   auth: authSchema(secret),
@@ -79,10 +79,10 @@ const fields = (secret: SecretSchema) => ({
   deliveredWhen: text({
     max: limits.conditionMax,
     code: "MissingField",
-    allowed: "an expression. Write what must be true of the answer, like answer.ok",
+    allowed: "a valid expression. Specify a condition on the response, such as answer.ok",
     complain: (value) => conditionComplaint(value, answerRoot),
   }).describe(
-    "A CEL expression over `answer`, the body of the receiver's response as JSON or else as text. A message counts as delivered if the status is 2xx and the expression is true. Default: 2xx is enough.",
+    "CEL expression evaluated against `answer`, the response body (parsed as JSON if possible). If set, delivery succeeds only when the status is 2xx and the expression is true.",
   ),
   remember: rememberSchema,
   followUp: followUpSchema,
@@ -91,11 +91,9 @@ const fields = (secret: SecretSchema) => ({
   perCommit: z
     .boolean()
     .describe(
-      "true sends one request for each commit whose status changes, also a replaced or rolled-back one. Templates read that commit as `commit`, and body reads status.state and status.description. Default false.",
+      "Sends one request per commit whose status changes, including replaced and rolled-back commits. Templates receive that commit as `commit`; body can also use status.state and status.description. Default: false.",
     ),
-  timeout: durationText({ minMs: webhookTimeoutMinMs, maxMs: webhookTimeoutMaxMs }).describe(
-    "How long one request may take. Default 10s.",
-  ),
+  timeout: durationText({ minMs: webhookTimeoutMinMs, maxMs: webhookTimeoutMaxMs }).describe("Request timeout. Default: 10s."),
 });
 
 const partialSchema = (secret: SecretSchema) => z.strictObject(fields(secret)).partial();
@@ -134,7 +132,11 @@ function complainOfAddress({ url, urlSecretRef, tls }: WrittenWebhook): readonly
     });
   }
   if (tls !== undefined && url?.startsWith("http://") === true) {
-    complaints.push({ code: "UnusedField", path: ["tls"], message: "http:// does not use tls. Remove it, or write https://." });
+    complaints.push({
+      code: "UnusedField",
+      path: ["tls"],
+      message: "tls cannot be used with an http:// URL. Remove tls, or use https://.",
+    });
   }
   return complaints;
 }
@@ -148,15 +150,15 @@ function complainOfHeader({ headers = {}, auth }: WrittenWebhook): readonly Comp
     {
       code: "DuplicateHeader",
       path: ["headers", twice],
-      message: `auth.header sends ${printable(name)} too. Remove one of the two.`,
+      message: `auth.header also sets ${printable(name)}. Remove one of them.`,
     },
   ];
 }
 
 function complainOfBodyAuth({ auth, method = "POST", contentType }: WrittenWebhook): readonly Complaint[] {
   if (auth?.body === undefined || (hasBody(method) && contentType !== "text/plain")) return [];
-  const found = hasBody(method) ? "text/plain has no fields" : `${method} sends no body`;
-  const message = `${found}. Send a JSON or form body, or use another kind of auth.`;
+  const found = hasBody(method) ? "text/plain has no fields" : `${method} requests have no body`;
+  const message = `${found}. Send a JSON or form body, or use a different auth method.`;
   return [{ code: "UnusedField", path: ["auth", "body"], message }];
 }
 
@@ -201,11 +203,11 @@ function complainOfTemplate({
 function complainOfFollowUp(webhook: WrittenWebhook): readonly Complaint[] {
   const { remember, followUp, method = "POST" } = webhook;
   if (followUp === undefined) {
-    const message = "Only followUp reads these values. Add followUp beside it, or remove remember.";
+    const message = "Only followUp reads these values. Add followUp, or remove remember.";
     return remember === undefined ? [] : [{ code: "UnusedField", path: ["remember"], message }];
   }
   if (remember === undefined) {
-    const message = "followUp needs values from the first answer. Add remember beside it, like remember: { id: answer.id }.";
+    const message = "followUp requires values from the first response. Add remember, for example remember: { id: answer.id }.";
     return [{ code: "MissingField", path: ["remember"], message }];
   }
   return [...complainOfMethod(method), ...complainOfRequests(webhook)];
@@ -231,22 +233,22 @@ const cel: readonly CelRule[] = [
   },
   {
     rule: "!has(self.url) || !has(self.tls) || !self.url.startsWith('http://')",
-    message: "http:// does not use tls",
+    message: "tls cannot be used with an http:// URL",
     fieldPath: ".tls",
   },
   {
     rule: "!has(self.auth) || !has(self.auth.header) || !has(self.headers) || self.headers.all(it, it.lowerAscii() != self.auth.header.name.lowerAscii())",
-    message: "auth.header sends this header too",
+    message: "auth.header also sets this header",
     fieldPath: ".headers",
   },
   {
     rule: "!has(self.auth) || !has(self.auth.body) || !((has(self.method) && self.method in ['GET', 'HEAD']) || (has(self.contentType) && self.contentType.startsWith('text/plain')))",
-    message: "auth.body needs a JSON or form body",
+    message: "auth.body requires a JSON or form body",
     fieldPath: ".auth.body",
   },
   ...(["body", "contentType"] as const).map((field) => ({
     rule: `!has(self.format) || self.format == 'template' || !has(self.${field})`,
-    message: `${field} is used only with format template`,
+    message: `${field} is used only with format: template`,
     fieldPath: `.${field}`,
   })),
   ...followUpCel,
@@ -259,5 +261,7 @@ const cel: readonly CelRule[] = [
 
 /** A webhook as a Notification may write it: every field may come from a higher level. */
 export function webhookSchema(secret: SecretSchema) {
-  return checked(partialSchema(secret), { complain: complainOfCombination, cel }).describe("An HTTP request to any receiver.");
+  return checked(partialSchema(secret), { complain: complainOfCombination, cel }).describe(
+    "Sends an HTTP request to any receiver.",
+  );
 }
