@@ -15,10 +15,10 @@ export function settingsReference(): string {
     const rows = used.filter((it) => firstUserOf(it, subcommand) === subcommand).map((it) => rowOf(it, subcommand));
     const shared = order.flatMap((other) => {
       const names = used.filter((it) => other !== subcommand && firstUserOf(it, subcommand) === other).map(nameOf);
-      return names.length === 0 ? [] : ["", `As for [\`${other}\`](#${other}): ${names.join(", ")}.`];
+      return names.length === 0 ? [] : ["", `Shared with [\`${other}\`](#${other}): ${names.join(", ")}.`];
     });
     const { summary, details } = subcommandTexts[subcommand];
-    const table = rows.length === 0 ? [] : ["", "| flag | variable | |", "|---|---|---|", ...rows];
+    const table = rows.length === 0 ? [] : ["", "| Flag | Variable | Description |", "|---|---|---|", ...rows];
     return [`## ${subcommand}`, "", `\`${formatUsage(subcommand)}\``, "", `${summary}. ${details}`, ...table, ...shared].join(
       "\n",
     );
@@ -29,9 +29,9 @@ export function settingsReference(): string {
 const introduction = `<!-- Made by \`npm run generate\` from src/settings/settings-table.ts. Do not edit. -->
 # Subcommands and settings
 
-Each subcommand has its flags (\`--flag VALUE\` or \`--flag=VALUE\`) and environment variables. A flag wins over a variable; an empty variable
-counts as unset. Secrets can be set only by variable, because every user of the machine can see a process's flags. \`--help\` after a
-subcommand prints examples and its settings. A subcommand that is called wrongly, or refuses to start, prints why on standard error and exits with 2.
+Pass flags as \`--flag VALUE\` or \`--flag=VALUE\`. Flags take precedence over environment variables, and empty variables are ignored.
+Secrets can be set only in variables, because flags are visible to every user on the machine. For examples, add \`--help\`.
+A usage error or an invalid setting is reported on standard error, with exit code 2.
 `;
 
 /** A setting is described once, below the first subcommand for which it has the same meaning. */

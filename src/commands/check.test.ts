@@ -53,7 +53,7 @@ describe("exit codes: 0, 1 on any error, 2 on misuse", () => {
   });
 
   test("the reason for misuse, with what was probably meant", async () => {
-    expect((await run(["--hepl"])).stderr).toBe("signalman check: there is no flag --hepl. Did you mean --help? [UnknownFlag]\n");
+    expect((await run(["--hepl"])).stderr).toBe("signalman check: unknown flag --hepl. Did you mean --help? [UnknownFlag]\n");
     expect((await run(["/nowhere/x.yaml"])).stdout).toBe(
       "/nowhere/x.yaml:1:1: The file cannot be read: it does not exist (ENOENT). [UnreadableFile]\n",
     );
@@ -68,7 +68,7 @@ describe("exit codes: 0, 1 on any error, 2 on misuse", () => {
 
 test("on is accepted, and its new name suggested", async () => {
   const former = good.replace("events:", "on:");
-  const message = 'spec.destinations[0].on: "on" is named "events" now. Rename it; the old name still works.';
+  const message = 'spec.destinations[0].on: "on" has been renamed to "events". Use the new name; the old name still works.';
   expect(await run(["-"], former)).toEqual({
     code: 0,
     stdout: `-:9:7: ${message} [RenamedField]\n`,
@@ -173,7 +173,7 @@ describe("which objects", () => {
 
   test("a duplicate Notification in one file is reported, unless the namespace differs", async () => {
     expect((await run(["-"], `${good}---\n${good}`)).stdout).toBe(
-      "-:16:9: metadata.name: Notification fleet-default/deployments is in this file twice; only the last one would be kept. Remove one of the two. [DuplicateName]\n",
+      "-:16:9: metadata.name: Notification fleet-default/deployments is defined twice in this file, and only the last definition would be applied. Remove the duplicate. [DuplicateName]\n",
     );
     const other = good.replace("namespace: fleet-default", "namespace: fleet-local");
     expect(await run(["-"], `${good}---\n${other}`)).toMatchObject({ code: 0, stdout: "" });
@@ -232,7 +232,7 @@ describe("YAML that kubectl reads differently", () => {
   test("unquoted YAML 1.1 booleans are reported", async () => {
     const { stdout } = await run(["-"], good.replace("spec:", "spec:\n  suspend: yes"));
     expect(stdout.split("\n")[0]).toBe(
-      '-:7:12: kubectl reads "yes" without quotes as true or false. Put it in quotes, or write true or false. [AmbiguousYaml]',
+      '-:7:12: kubectl reads "yes" without quotes as a boolean. Quote it, or use true or false. [AmbiguousYaml]',
     );
   });
 });

@@ -14,7 +14,7 @@ import { originsJson, originsText, ruleTitle } from "./explain/rule-origins.ts";
  * Exit codes: 0 no errors; 1 errors; 2 wrong usage or an unreadable file.
  */
 export const check = command("check", async ({ settings, operands, stdin, stdout, stderr, signal, misuse }) => {
-  if (operands.length === 0) return misuse("name at least one file, folder, or - for the standard input.");
+  if (operands.length === 0) return misuse("specify at least one file or folder, or - for standard input.");
   const sources = await readSources(operands, { stdin, signal });
   const unreadable = sources.filter((it) => "reason" in it);
   const checked = sources.filter((it) => "text" in it).map(checkSource);

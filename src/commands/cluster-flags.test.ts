@@ -69,7 +69,7 @@ describe("explain", () => {
     const { exitCode, stderr } = await runCommand(explain, ["fleet-default/shop", "-n", "team-a"]);
     expect([exitCode, stderr]).toEqual([
       2,
-      "signalman explain: fleet-default/shop is not in the namespace team-a. Leave out -n. [SettingConflict]\n",
+      "signalman explain: fleet-default/shop is not in the namespace team-a. Omit -n. [SettingConflict]\n",
     ]);
   });
 });
@@ -88,8 +88,21 @@ describe("render", () => {
     expect(stdout).toContain("example.com/fleet-default/search");
   });
 
+  test("a missing grant is one that the user can pass", async () => {
+    const stage = addUsualFleet(await start());
+    stage.gitRepo("team-a/billing", "https://github.com/acme/billing");
+    const statuses = `{ apiVersion: signalman.dev/v1alpha1, kind: Notification, metadata: { name: status }, spec: { destinations: [
+      { name: status, github: { commitStatus: {} } }] } }`;
+    const args = ["-", "--event=GitRepoReady", "--gitrepo=team-a/billing", "--repository-policy=team-a=acme/other"];
+    const { exitCode, stderr } = await runCommand(render, args, statuses, { KUBECONFIG: stage.kubeconfig });
+    expect(exitCode).toBe(1);
+    expect(stderr).toMatch(
+      /--repository-policy.*acme\/billing.*\[RepositoryNotAllowed\]\n.*add --repository-policy as shown above\n$/,
+    );
+  });
+
   test("without --event, it proposes one for which the file sends something", async () => {
-    const [, event = ""] = /Write --event (\w+)/.exec((await runCommand(render, ["docs/recipes/slack.yaml"])).stderr) ?? [];
+    const [, event = ""] = /use --event (\w+)/.exec((await runCommand(render, ["docs/recipes/slack.yaml"])).stderr) ?? [];
     expect((await runCommand(render, ["docs/recipes/slack.yaml", `--event=${event}`])).stdout).toContain("POST");
   });
 });

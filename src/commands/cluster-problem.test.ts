@@ -100,7 +100,7 @@ describe("common first errors and their remedies", () => {
     expect(await said()).toMatchInlineSnapshot(`
       "1 signalman explain: clusters.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "clusters" in API group "fleet.cattle.io" at the cluster scope. explain reads beyond your namespace. Use an administrator's kubeconfig, or run "signalman status", which the role signalman-viewer allows. [ClusterForbidden]
       1 signalman explain: gitrepos.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "gitrepos" in API group "fleet.cattle.io" in the namespace "fleet-default". explain reads beyond your namespace. Use an administrator's kubeconfig, or run "signalman status", which the role signalman-viewer allows. [ClusterForbidden]
-      1 signalman render: clusters.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "clusters" in API group "fleet.cattle.io" at the cluster scope. Ask the cluster admin for this permission, or use another kubeconfig. [ClusterForbidden]
+      1 signalman render: clusters.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "clusters" in API group "fleet.cattle.io" at the cluster scope. Ask your cluster administrator for this permission, or use another kubeconfig. [ClusterForbidden]
       "
     `);
   });
@@ -121,9 +121,9 @@ describe("common first errors and their remedies", () => {
     await cluster();
     await change(({ clusters }) => clusters.forEach((it) => (it.cluster.server = "https://127.0.0.1:1")));
     expect(await said()).toMatchInlineSnapshot(`
-      "1 signalman explain: the cluster cannot be reached: connect ECONNREFUSED 127.0.0.1:1. Check that "kubectl get gitrepos -A" works from here, and that --kubeconfig or KUBECONFIG names the right cluster. [ClusterUnreachable]
-      1 signalman explain: the cluster cannot be reached: connect ECONNREFUSED 127.0.0.1:1. Check that "kubectl get gitrepos -A" works from here, and that --kubeconfig or KUBECONFIG names the right cluster. [ClusterUnreachable]
-      1 signalman render: the cluster cannot be reached: connect ECONNREFUSED 127.0.0.1:1. Check that "kubectl get gitrepos -A" works from here, and that --kubeconfig or KUBECONFIG names the right cluster. [ClusterUnreachable]
+      "1 signalman explain: the cluster cannot be reached: connect ECONNREFUSED 127.0.0.1:1. Check that "kubectl get gitrepos -A" works from here, and that --kubeconfig or KUBECONFIG points to the right cluster. [ClusterUnreachable]
+      1 signalman explain: the cluster cannot be reached: connect ECONNREFUSED 127.0.0.1:1. Check that "kubectl get gitrepos -A" works from here, and that --kubeconfig or KUBECONFIG points to the right cluster. [ClusterUnreachable]
+      1 signalman render: the cluster cannot be reached: connect ECONNREFUSED 127.0.0.1:1. Check that "kubectl get gitrepos -A" works from here, and that --kubeconfig or KUBECONFIG points to the right cluster. [ClusterUnreachable]
       "
     `);
   });
@@ -131,9 +131,9 @@ describe("common first errors and their remedies", () => {
   test("another cluster than Fleet's", async () => {
     await cluster((group) => group !== "fleet.cattle.io");
     expect(await said()).toMatchInlineSnapshot(`
-      "1 signalman explain: the cluster has no clusters.fleet.cattle.io. Point --kubeconfig or KUBECONFIG at the cluster that runs Fleet's controllers. [KindMissing]
-      1 signalman explain: the cluster has no gitrepos.fleet.cattle.io. Point --kubeconfig or KUBECONFIG at the cluster that runs Fleet's controllers. [KindMissing]
-      1 signalman render: the cluster has no clusters.fleet.cattle.io. Point --kubeconfig or KUBECONFIG at the cluster that runs Fleet's controllers. [KindMissing]
+      "1 signalman explain: the cluster has no clusters.fleet.cattle.io. Point --kubeconfig or KUBECONFIG at the cluster that runs the Fleet controllers. [KindMissing]
+      1 signalman explain: the cluster has no gitrepos.fleet.cattle.io. Point --kubeconfig or KUBECONFIG at the cluster that runs the Fleet controllers. [KindMissing]
+      1 signalman render: the cluster has no clusters.fleet.cattle.io. Point --kubeconfig or KUBECONFIG at the cluster that runs the Fleet controllers. [KindMissing]
       "
     `);
   });
@@ -149,8 +149,8 @@ describe("common first errors and their remedies", () => {
           A  the Job that applies the commit was not seen to end
           B  the commit brought no bundles
       1 signalman explain: the cluster has no clusternotifications.signalman.dev. "signalman doctor" prints the command that installs Signalman and its CRDs. [KindMissing]
-      0 signalman render: history and pull requests are left out: Signalman has neither a GitHub App nor a token. Set APP_ID and PRIVATE_KEY, or GITHUB_TOKEN. "signalman setup" makes a GitHub App
-      signalman render: Notification fleet-default/deployments, destination "status" sends nothing: fleet-default/shop is still deploying, so GitRepoReady does not apply; "signalman explain fleet-default/shop" says what it waits for
+      0 signalman render: history and pull requests are omitted: Signalman has neither a GitHub App nor a token. Set APP_ID and PRIVATE_KEY, or GITHUB_TOKEN. "signalman setup" makes a GitHub App
+      signalman render: Notification fleet-default/deployments, destination "status" sends nothing: fleet-default/shop is still deploying, so GitRepoReady does not apply; "signalman explain fleet-default/shop" shows what it is waiting for
       "
     `);
   });

@@ -22,7 +22,7 @@ interface Remedies {
 /** One line for the terminal: the problem, its remedy and its code. Other errors keep their own message. */
 export function clusterProblem(error: unknown, remedies: Remedies = {}): string {
   const {
-    forbidden = "Ask the cluster admin for this permission, or use another kubeconfig.",
+    forbidden = "Ask your cluster administrator for this permission, or use another kubeconfig.",
     probe = "kubectl get gitrepos -A",
   } = remedies;
   if (error instanceof MissingGitRepoError) return coded("GitRepoMissing", error.message);
@@ -39,11 +39,11 @@ export function clusterProblem(error: unknown, remedies: Remedies = {}): string 
   }
   if (status === 403) return coded("ClusterForbidden", `${message}. ${forbidden}`);
   if (status > 0 && status < 500) return oneLine(message);
-  const remedy = `Check that "${probe}" works from here, and that --kubeconfig or KUBECONFIG names the right cluster.`;
+  const remedy = `Check that "${probe}" works from here, and that --kubeconfig or KUBECONFIG points to the right cluster.`;
   return coded("ClusterUnreachable", `the cluster cannot be reached: ${message.replace(/^[A-Z]+ \S+: /, "")}. ${remedy}`);
 }
 
-const stopped = "stopped before it was done.";
+const stopped = "interrupted before completion.";
 
 function coded(code: (typeof clusterProblemCodes)[number], message: string): string {
   return `${oneLine(message)} [${code}]`;
@@ -52,5 +52,5 @@ function coded(code: (typeof clusterProblemCodes)[number], message: string): str
 function kindRemedy(message: string): string {
   return message.includes("signalman.dev")
     ? '"signalman doctor" prints the command that installs Signalman and its CRDs.'
-    : "Point --kubeconfig or KUBECONFIG at the cluster that runs Fleet's controllers.";
+    : "Point --kubeconfig or KUBECONFIG at the cluster that runs the Fleet controllers.";
 }

@@ -26,40 +26,41 @@ describe("before the install", () => {
       "Signalman is not installed.
       Kubernetes v1.36.3+simulated is supported. Fleet v0.16.1 is supported.
 
-      WARNING [ProductionByDefault] Nothing names a known stage for 1 cluster of fleet-default: oslo.
-        That counts as production, and pages. Label it, with dev or staging in place of prod where that is
-        true:
+      WARNING [ProductionByDefault] No known stage is set for 1 cluster in fleet-default: oslo. Such
+        clusters are considered production, so their failures can page. Label it, replacing prod with dev
+        or staging where appropriate:
           kubectl label clusters.fleet.cattle.io c-m-4kq7x2zp --namespace fleet-default signalman.dev/stage=prod --overwrite
 
       Workspace fleet-default has 7 clusters, 4 GitRepos, 4 apps: api, cart, search, shop
-        STAGE    PRODUCTION  WHY                                  CLUSTERS
-        dev      no          its name                             shop-dev
-        qa       no          label role=qa                        rome
-        staging  no          label env=staging                    berlin
-        (none)   yes         nothing names a stage                oslo
-        (none)   yes         label env=preview is no known stage  paris
-        prod     yes         label env=prod                       lisbon, tokyo
-        prod     yes         the app's name, folder or label      the app api
+        STAGE    PRODUCTION  REASON                                  CLUSTERS
+        dev      no          cluster name                            shop-dev
+        qa       no          label role=qa                           rome
+        staging  no          label env=staging                       berlin
+        (none)   yes         no stage is set                         oslo
+        (none)   yes         label env=preview is not a known stage  paris
+        prod     yes         label env=prod                          lisbon, tokyo
+        prod     yes         the app's name, folder or label         app api
       Workspace team-a has 1 GitRepo, 1 app: billing
 
-      In trouble now (for the cause: bin/signalman explain fleet-default/search)
+      Apps with problems (for details: bin/signalman explain fleet-default/search)
         search: is not ready on lisbon (production)
         cart: differs from git on shop-dev
 
       Git hosts: github.com (4 GitRepos), gitlab.example.com (1 GitRepo)
-      This fleet needs these Helm values.
-        A chat or a pager reads its Secret in the workspace of its GitRepos.
+      Your fleet requires these Helm values.
+        Chat and paging destinations read their Secrets from the workspace that contains the GitRepos.
           --set-json 'secrets.namespaces=["fleet-default","team-a"]'
-        These tenants report only with a grant. Check that each repository is really theirs.
+        These tenants need a grant to report to their repositories. Verify that each tenant owns the
+          repository.
           --set-json 'repositoryPolicy=["team-a=team-a/billing"]'
-        Each of Fleet's shards needs a shard of Signalman.
+        Each Fleet shard requires a Signalman shard.
           --set-json 'shards=["two"]'
-        Fleet's agents check in this often.
+        This is the check-in interval of the Fleet agents.
           --set env.AGENT_CHECKIN_INTERVAL=1m
-      To install Signalman without the grants, put the repository of your image into IMAGE, and run:
+      To install Signalman without the grants, set IMAGE to your image repository and run:
           helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --reset-then-reuse-values --wait --set image.repository="\${IMAGE:?}" --set recommended=byApp --set-json 'secrets.namespaces=["fleet-default","team-a"]' --set-json 'shards=["two"]' --set env.AGENT_CHECKIN_INTERVAL=1m
 
-      0 errors, 1 warning. Nothing stands against the install.
+      0 errors, 1 warning. Ready to install.
       "
     `);
   });
@@ -107,7 +108,7 @@ describe("before the install", () => {
     expect(await stage.doctor()).toMatchInlineSnapshot(`
       {
         "exitCode": 1,
-        "stderr": "signalman doctor: this cluster has no Fleet, so point --context at the one that runs Fleet's controllers (in Rancher: local). [KindMissing]
+        "stderr": "signalman doctor: Fleet is not installed in this cluster. Set --context to the cluster that runs the Fleet controllers ("local" in Rancher). [KindMissing]
       ",
         "stdout": "",
       }
@@ -117,7 +118,7 @@ describe("before the install", () => {
   test("a cluster that has stopped checking in is named, by Fleet's own interval", async () => {
     const stage = addUsualFleet(await start("signalman.dev"));
     stage.cluster("tokyo", { env: "prod" }, new Date(Date.now() - 600_000).toISOString());
-    expect((await stage.doctor()).stdout).not.toContain("silent");
+    expect((await stage.doctor()).stdout).not.toMatch(/^Clusters /m);
     stage.fleetConfig("v0.16.1", "1m");
     expect((await stage.doctor()).stdout).toMatch(/^Clusters silent since .*: tokyo$/m);
   });
@@ -129,7 +130,7 @@ describe("before the install", () => {
     for (let index = 0; index < 12; index += 1) stage.app(`app-${index}`, Object.fromEntries(names.map((it) => [it, "applied"])));
     const { stdout } = await stage.doctor();
     expect(stdout.split("\n").length).toBeLessThan(30);
-    expect(stdout).toContain("and 6 more troubles");
+    expect(stdout).toContain("and 6 more problems");
     expect((await stage.doctor("-o", "wide")).stdout).toContain(names.join(", "));
   });
 });
@@ -141,24 +142,25 @@ describe("after the install", () => {
     const { exitCode, stdout } = await stage.doctor();
     expect(exitCode).toBe(0);
     expect(stdout).toMatchInlineSnapshot(`
-      "Signalman runs in the namespace signalman.
+      "Signalman is running in the namespace signalman.
       Kubernetes v1.36.3+simulated is supported. Fleet v0.16.1 is supported.
 
-      WARNING [NoPager] No pager covers 2 apps in production in fleet-default: search, shop. Use
-        Alertmanager (docs/guide/chat-and-paging.md), or for PagerDuty run this, and doctor again:
+      WARNING [NoPager] Paging is not configured for 2 production apps in fleet-default: search, shop.
+        Use Alertmanager (docs/guide/chat-and-paging.md). For PagerDuty, run this command and then run
+        doctor again:
           echo '{"apiVersion":"signalman.dev/v1alpha1","kind":"Notification","metadata":{"name":"pagerduty","namespace":"fleet-default"},"spec":{"destinations":[{"name":"pagerduty","when":"production","webhook":{"preset":"pagerduty","auth":{"body":{"secretRef":{"name":"pagerduty","key":"routingKey"}}}}}]}}' | kubectl create --filename -
 
       Workspace fleet-default has 3 clusters, 2 GitRepos, 2 apps: search, shop
-        STAGE    PRODUCTION  WHY                CLUSTERS
+        STAGE    PRODUCTION  REASON             CLUSTERS
         staging  no          label env=staging  berlin
         prod     yes         label env=prod     lisbon, tokyo
 
-      In trouble now (for the cause: bin/signalman explain fleet-default/search)
+      Apps with problems (for details: bin/signalman explain fleet-default/search)
         search: is not ready on lisbon (production)
 
       Git hosts: github.com (2 GitRepos)
 
-      0 errors, 1 warning. Nothing in the cluster stops a message. No receiver was tried.
+      0 errors, 1 warning. Nothing in the cluster blocks notifications. Receivers were not tested.
       "
     `);
   });
@@ -205,7 +207,7 @@ describe("after the install", () => {
     expect((await stage.doctor("-n", "team-a")).stdout).not.toContain("Workspace fleet-default");
     expect((await stage.findings("-n", "team-a")).exitCode).toBe(1);
     expect(await stage.findings("-n", "fleet-default")).toEqual({ exitCode: 0, findings: [] });
-    expect((await stage.doctor("-n", "signalman")).stderr).toContain("the namespace signalman has no cluster and no GitRepo");
+    expect((await stage.doctor("-n", "signalman")).stderr).toContain("the namespace signalman has no clusters or GitRepos");
   });
 
   test("a remedy goes to the context that was asked about", async () => {
@@ -250,7 +252,7 @@ describe("what the user may not read", () => {
       stage.forbid([plural]);
       const { exitCode, findings } = await stage.findings();
       expect([exitCode, [...new Set(findings.map((it) => it.severity))]]).toEqual([3, ["notChecked"]]);
-      expect((await stage.doctor()).stdout).toContain("Whether all can arrive is not known.");
+      expect((await stage.doctor()).stdout).toContain("The result is incomplete.");
     },
   );
 
@@ -268,25 +270,27 @@ describe("what the user may not read", () => {
     const { exitCode, stdout } = await stage.doctor("-n", "team-a");
     expect(exitCode).toBe(1);
     expect(stdout).toMatchInlineSnapshot(`
-      "Kubernetes v1.36.3+simulated is supported. Fleet's version is not known.
+      "Kubernetes v1.36.3+simulated is supported. The Fleet version is unknown.
 
       ERROR [Unauthorized] Notification team-a/chat: The receiver answered 401.
           kubectl describe notification chat --namespace team-a
 
-      NOT CHECKED: Fleet's version and check-in interval: you may not get the ConfigMap fleet-controller
-        of Fleet.
-      NOT CHECKED: Whether Signalman runs: you may not get its Lease, which the role
-        signalman-lease-reader allows.
-      NOT CHECKED: The Secret team-a/slack: you may not get it.
-      NOT CHECKED: Signalman's settings, grants and permissions: you may not list Deployments.
-      NOT CHECKED: The health of apps, what is reported or paged: you may not list the kinds
-        BundleDeployment, ClusterNotification. If you may in one namespace, name it with -n.
+      NOT CHECKED: Fleet's version and check-in interval: you do not have permission to get Fleet's
+        ConfigMap fleet-controller.
+      NOT CHECKED: Whether Signalman is running: you do not have permission to get its Lease. The role
+        signalman-lease-reader grants this permission.
+      NOT CHECKED: The Secret team-a/slack: you do not have permission to get it.
+      NOT CHECKED: Signalman's settings, grants and permissions: you do not have permission to list
+        Deployments.
+      NOT CHECKED: App health, notification and paging coverage: you do not have permission to list the
+        kinds BundleDeployment, ClusterNotification. If you have access to one namespace, specify it with
+        -n.
 
       Workspace team-a has 1 GitRepo, 1 app: billing
 
       Git hosts: github.com (1 GitRepo)
 
-      1 error, 0 warnings, 5 not checked. Something cannot arrive.
+      1 error, 0 warnings, 5 not checked. Some notifications cannot be delivered.
       "
     `);
   });

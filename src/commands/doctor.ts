@@ -33,7 +33,7 @@ async function diagnose({ settings, connections, signal, env, stdout, say }: Cal
   );
   if (!hasFleet) {
     say(
-      `this cluster has no Fleet, so point --context at the one that runs Fleet's controllers (in Rancher: local). [KindMissing]`,
+      `Fleet is not installed in this cluster. Set --context to the cluster that runs the Fleet controllers ("local" in Rancher). [KindMissing]`,
     );
     return 1;
   }
@@ -45,7 +45,7 @@ async function diagnose({ settings, connections, signal, env, stdout, say }: Cal
     namespace,
     installNamespace: settings.installNamespace,
     now: () => systemClock.now(),
-    onProgress: (count) => say(`has read ${count.toLocaleString("en")} objects…`),
+    onProgress: (count) => say(`read ${count.toLocaleString("en")} objects…`),
   });
   const output = settings.historyOutput;
   stdout.write(
@@ -54,7 +54,7 @@ async function diagnose({ settings, connections, signal, env, stdout, say }: Cal
       : diagnosisText(diagnosis, { width: widthFor(output, stdout), remedies, installNamespace: settings.installNamespace }),
   );
   if (namespace !== "" && diagnosis.workspaces.length === 0 && diagnosis.troubles !== null)
-    say(`the namespace ${namespace} has no cluster and no GitRepo. -n names a workspace; leave it out to see all.`);
+    say(`the namespace ${namespace} has no clusters or GitRepos. Set -n to a Fleet workspace, or omit it to see all workspaces.`);
   return exitCodeOf(diagnosis);
 }
 

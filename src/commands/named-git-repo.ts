@@ -9,7 +9,7 @@ import type { GitRepoName } from "./missing-git-repo-error.ts";
 /** The error if the name and `-n` give two namespaces; otherwise "". */
 export function namespaceConflict({ namespace, name }: GitRepoName, { shownNamespace: given }: Settings): string {
   const isConflict = given !== "" && namespace !== "" && namespace !== given;
-  return isConflict ? `${namespace}/${name} is not in the namespace ${given}. Leave out -n.` : "";
+  return isConflict ? `${namespace}/${name} is not in the namespace ${given}. Omit -n.` : "";
 }
 
 /**

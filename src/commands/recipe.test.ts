@@ -25,7 +25,7 @@ test.each(["slack", "Slack", "slack.yml", "docs/recipes/slack.yaml", "./docs/rec
 
 test("suggests a name for a misspelling", async () => {
   expect((await runCommand(recipe, ["slakc.yaml"])).stderr).toContain(
-    'there is no recipe "slakc". Did you mean slack? There are: slack, ',
+    'unknown recipe "slakc". Did you mean slack? Available: slack, ',
   );
 });
 

@@ -7,13 +7,13 @@ const folder = new URL("../../docs/recipes/", import.meta.url);
 
 /** `recipe [NAME]`: prints a file of docs/recipes unchanged, or lists the recipes. */
 export const recipe = command("recipe", async ({ operands: [asked, ...others], stdout, misuse }) => {
-  if (others.length > 0) return misuse("name only one recipe.");
+  if (others.length > 0) return misuse("specify only one recipe.");
   const recipes = await readIndex();
   const names = recipes.map((it) => it.name);
   // The argument only selects a row of the index, so it cannot lead to a file outside the folder.
   const found = recipes.find((it) => it.name === toName(asked ?? ""));
   if (asked !== undefined && found === undefined)
-    return misuse(`${describeUnknownName("recipe", toName(asked), names)} There are: ${names.join(", ")}.`);
+    return misuse(`${describeUnknownName("recipe", toName(asked), names)} Available: ${names.join(", ")}.`);
   stdout.write(found === undefined ? formatList(recipes) : await readFile(new URL(found.file, folder), "utf8"));
   return 0;
 });

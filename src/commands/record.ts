@@ -25,7 +25,7 @@ export const record = command("record", recordCluster, clusterProblem);
 async function recordCluster(call: Call): Promise<number> {
   const { operands, connections, signal, say, misuse } = call;
   const [file, ...others] = operands;
-  if (file === undefined || others.length > 0) return misuse("name one FILE to write to, for instance fleet.jsonl.gz.");
+  if (file === undefined || others.length > 0) return misuse("specify one output FILE, such as fleet.jsonl.gz.");
   const client = await connections.kubernetes();
   // Fail early on a forbidden kind. Its watch would never sync, and every change would be recorded as initial state.
   const kinds = kindsWithout(await missingKinds(client, signal));
@@ -36,7 +36,7 @@ async function recordCluster(call: Call): Promise<number> {
   }));
   await Promise.all(tried.map((it) => tryList(client, it, signal)));
   const lines = await writeRecording({ client, kinds, file }, call);
-  say(`${lines} changes in ${file}`);
+  say(`recorded ${lines} changes in ${file}`);
   return 0;
 }
 
@@ -92,7 +92,7 @@ async function writeRecording({ client, kinds, file }: Recorder, { signal, say, 
     isSynced = true;
   };
   void noteSynced();
-  say(`writing to ${file}; stop with Ctrl-C`);
+  say(`writing to ${file}; press Ctrl-C to stop`);
   try {
     if (!signal.aborted) await Promise.race([once(signal, "abort"), written]);
   } finally {

@@ -175,14 +175,21 @@ describe("what is wrong", () => {
       told.push(`${exitCode} ${stdout}${stderr}`);
     }
     expect(told.join("")).toMatchInlineSnapshot(`
-      "2 signalman render: name at least one file, folder, or - for the standard input. [WrongArguments]
-      2 signalman render: --event is missing. Write --event GitRepoReady, for instance. [WrongArguments]
-      2 signalman render: --event "GitRepoReddy" is not one of GitRepoAdded, GitRepoRemoved, GitRepoDeploying, GitRepoWaiting, GitRepoReady, GitRepoFailed, GitRepoRolledBack, GitRepoDegraded, BundleDeployed, BundleFailed, BundleDrifted, ClusterOffline, ClusterOnline, GitRepoUnreadable, GitRepoReadable, GitRepoBehind, GitRepoCaughtUp, BundleRemoved, ClusterRemoved, AppDeploying, AppWaiting, AppDeployed, AppRolledBack, AppWarning, AppFailed, AppRecovered, AppRemoved. Did you mean "GitRepoReady"? [InvalidSetting]
-      2 signalman render: there is no destination "chta". Did you mean chat? [WrongArguments]
-      2 signalman render: there is no Notification "other". There are: deployments. [WrongArguments]
+      "2 signalman render: specify at least one file or folder, or - for standard input. [WrongArguments]
+      2 signalman render: --event is required. For example, use --event GitRepoReady. [WrongArguments]
+      2 signalman render: --event "GitRepoReddy" is not an event type. Did you mean "GitRepoReady"? [InvalidSetting]
+      2 signalman render: unknown destination "chta". Did you mean chat? [WrongArguments]
+      2 signalman render: unknown Notification "other". Available: deployments. [WrongArguments]
       2 signalman render: /nowhere.yaml cannot be read: it does not exist (ENOENT). [WrongArguments]
       "
     `);
+  });
+
+  test("with --event: one of Fleet's states leads to the matching event", async () => {
+    expect(await runCommand(render, ["-", "--event=BundleReady"], chat)).toMatchObject({
+      exitCode: 2,
+      stderr: 'signalman render: --event "BundleReady" is not an event type. Did you mean "BundleDeployed"? [InvalidSetting]\n',
+    });
   });
 
   test("with a Notification: as `check` says it, and 1", async () => {

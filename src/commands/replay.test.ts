@@ -54,7 +54,7 @@ test("a file without a Notification, or none at all, is misuse", async () => {
   expect(await runCommand(replay, [recording, "--notification", "-"], "kind: ConfigMap\n")).toMatchObject({ exitCode: 2 });
   expect(await runCommand(replay, [recording])).toMatchObject({
     exitCode: 2,
-    stderr: "signalman replay: name at least one recording and one --notification FILE. [WrongArguments]\n",
+    stderr: "signalman replay: specify at least one recording and one --notification FILE. [WrongArguments]\n",
   });
 });
 
@@ -70,8 +70,8 @@ test("each message that a problem blocks is reported once on standard error", as
   expect(stdout).toBe("");
   expect(exitCode).toBe(1);
   expect(stderr).toMatchInlineSnapshot(`
-    "signalman replay: Notification fleet-default/deployments, destination "when" does not send GitRepoReady of fleet-default/s01: "when" cannot be evaluated: index 3 out of bounds [0, -1) [ConditionFailed]
-    signalman replay: Notification fleet-default/deployments, destination "hook" does not send GitRepoReady of fleet-default/s01: The template of webhook.body failed at line 1, column 1: The rendered template is not JSON: Unexpected token '}', "{"next": }" is not valid JSON [TemplateFailed]
+    "signalman replay: Notification fleet-default/deployments, destination "when" does not send GitRepoReady for fleet-default/s01: "when" cannot be evaluated: index 3 out of bounds [0, -1) [ConditionFailed]
+    signalman replay: Notification fleet-default/deployments, destination "hook" does not send GitRepoReady for fleet-default/s01: The template of webhook.body failed at line 1, column 1: The rendered template is not JSON: Unexpected token '}', "{"next": }" is not valid JSON [TemplateFailed]
     "
   `);
 });
@@ -118,7 +118,7 @@ test("a Notification that is about none of the recording's GitRepos is named", a
   expect(await runCommand(replay, [recording, "--notification", "-"], elsewhere)).toMatchInlineSnapshot(`
     {
       "exitCode": 0,
-      "stderr": "signalman replay: Notification elsewhere/deployments selects no GitRepo of the recording: it selects GitRepos in its own namespace that match spec.gitRepos, and the recording has fleet-default/s01
+      "stderr": "signalman replay: Notification elsewhere/deployments selects no GitRepo in the recording: it selects GitRepos in its own namespace that match spec.gitRepos, and the recording has fleet-default/s01
     ",
       "stdout": "",
     }

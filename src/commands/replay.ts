@@ -18,7 +18,7 @@ export const replay = command("replay", replayFiles, messageOf);
 async function replayFiles(call: Call): Promise<number> {
   const { settings, operands, stdout, say } = call;
   if (operands.length === 0 || settings.notifications.length === 0)
-    return call.misuse("name at least one recording and one --notification FILE.");
+    return call.misuse("specify at least one recording and one --notification FILE.");
   const written = await readNotifications(settings.notifications, call);
   if (typeof written === "number") return written;
   const given = settings.commits === "" ? null : await readCommits(settings.commits);

@@ -75,7 +75,7 @@ describe("what send shows is what the receiver got", () => {
     for (const [name, value] of Object.entries(got?.headers ?? {})) {
       if (!ofTransport.has(name)) expect(stdout).toContain(`\n${name}: ${masked[name] ?? value}\n`);
     }
-    expect(stdout).toContain(`\n\n${got?.body}\n\n# answered 204\n`);
+    expect(stdout).toContain(`\n\n${got?.body}\n\n# response: 204\n`);
     for (const secret of [token, signing, got?.headers["webhook-signature"] ?? ""]) expect(stdout + stderr).not.toContain(secret);
   });
 
@@ -135,10 +135,10 @@ test("what was not delivered: 1, and why", async () => {
   expect(told.join("")).toMatchInlineSnapshot(`
     "1 signalman send: Notification fleet-default/deployments, destination "chat" was not delivered: Secret fleet-default/hook does not exist. Create it with the key "token". [SecretMissing]
     1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks answered 401. Check auth and its Secret. [Unauthorized]
-    1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks answered 503; run would try again [Retrying]
+    1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks answered 503; send does not retry, but the installed Signalman would [Retrying]
     1 signalman send: Notification fleet-default/deployments, destination "plain" may not have been delivered: lost the connection to hooks (UND_ERR_SOCKET) [Retrying]
     1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks answered 302: redirects are not followed. Use the URL that the receiver redirects to. [Refused]
-    1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks refused the connection (ECONNREFUSED); run would try again [Retrying]
+    1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks refused the connection (ECONNREFUSED); send does not retry, but the installed Signalman would [Retrying]
     "
   `);
 });
@@ -148,7 +148,7 @@ test("a sample for GitHub sends nothing, and the error lists alternatives", asyn
   expect({ exitCode, stdout, stderr }).toMatchInlineSnapshot(`
     {
       "exitCode": 2,
-      "stderr": "signalman send: nothing was sent: the sample commit does not exist on GitHub, so "status" cannot report on it. Remedies: send the state of a real GitRepo with --gitrepo NAMESPACE/NAME; send only one webhook with --destination (chat, plain); preview all requests with "signalman render". [WrongArguments]
+      "stderr": "signalman send: nothing was sent: the sample commit does not exist on GitHub, so "status" cannot report on it. You can send the state of a real GitRepo with --gitrepo NAMESPACE/NAME, or send only one webhook with --destination (chat, plain), or preview all requests with "signalman render". [WrongArguments]
     ",
       "stdout": "",
     }
@@ -200,7 +200,7 @@ spec: { destinations: [{ name: one, webhook: { url: "${stage.receiverUrl}" } }, 
   expect(stage.receiver.requests.length).toBe(1);
   expect(stderr.replaceAll(new URL(stage.receiverUrl).host, "hooks")).toMatchInlineSnapshot(`
     "signalman send: Notification fleet-default/deployments, destination "one" may not have been delivered: the request to hooks was stopped [Retrying]
-    signalman send: stopped before it was done.
+    signalman send: interrupted before completion.
     "
   `);
 });
@@ -217,7 +217,7 @@ test("a blocked request is marked as not sent, and the remedy is a flag that wor
 
 test.each([
   ["refuse", "# not sent"],
-  ["resetAfter", "# no answer"],
+  ["resetAfter", "# no response"],
 ] as const)("a receiver that does %s gives %s", async (kind, comment) => {
   stage.receiver.behave({ kind });
   expect((await sent("--destination=plain")).stdout.trimEnd().split("\n").at(-1)).toBe(comment);

@@ -51,7 +51,7 @@ function allFilteredText({ event, gitRepo }: Settings): string {
     gitRepo === null
       ? `Change the sample with ${ofSample}, or use --gitrepo.`
       : "Check the filter, or try another app or GitRepo.";
-  return `nothing was sent, because "when" stops every message. The receiver was not tried. ${remedy}`;
+  return `nothing was sent, because "when" filters out every message. The receiver was not tested. ${remedy}`;
 }
 
 /** The error if a sample would go to GitHub, otherwise "". Nothing is sent then: a partial send would need manual cleanup. */
@@ -67,7 +67,7 @@ function sampleOnHost(trials: readonly Trial[], { gitRepo, event }: Settings): s
     'preview all requests with "signalman render"',
   ];
   const names = onHost.map((it) => JSON.stringify(it)).join(", ");
-  return `nothing was sent: the sample commit does not exist on ${hostTitleOf(sending.find((it) => isOnHost(it.rule.config))?.rule.account ?? null)}, so ${names} cannot report on it. Remedies: ${remedies.join("; ")}.`;
+  return `nothing was sent: the sample commit does not exist on ${hostTitleOf(sending.find((it) => isOnHost(it.rule.config))?.rule.account ?? null)}, so ${names} cannot report on it. You can ${remedies.join(", or ")}.`;
 }
 
 function namesOf(trials: readonly Trial[]): readonly string[] {
@@ -89,7 +89,7 @@ function verdictOf({ outcome, silence }: SentTrial): keyof typeof verdicts {
 
 /** Why the message was not delivered, or a remark on its delivery; "" if there is neither. */
 function reasonOf({ outcome, silence }: SentTrial): string {
-  if (outcome.kind === "retry") return `${outcome.reason}; run would try again`;
+  if (outcome.kind === "retry") return `${outcome.reason}; send does not retry, but the installed Signalman would`;
   if (outcome.kind !== "delivered") return outcome.reason;
   return silence === "" ? (outcome.remark ?? "") : silence;
 }
@@ -99,7 +99,7 @@ function asText(sent: SentTrial, trial: Trial): string {
   const blocks = sent.requests.map(({ request, status }, index) => {
     // The outcome is that of the last request. It is "unknown" if that one may have arrived.
     const isUnsent = index === sent.requests.length - 1 && verdictOf(sent) === "refused";
-    const result = status === null ? (isUnsent ? "not sent" : "no answer") : `answered ${status}`;
+    const result = status === null ? (isUnsent ? "not sent" : "no response") : `response: ${status}`;
     return `${shownRequest(request, trial)}# ${result}\n\n`;
   });
   return blocks.join("");
@@ -126,6 +126,6 @@ function resultLine(sent: SentTrial, trial: Trial): string {
 }
 
 function doubtText({ severity, code, message, commands }: Finding): string {
-  const lead = severity === "notChecked" ? "not checked" : "warning: the installed Signalman could not deliver this";
+  const lead = severity === "notChecked" ? "not checked" : "warning: the installed Signalman would not be able to deliver this";
   return [`${lead} [${code}]. ${oneLine(message)}`, ...commands].join("\n    ");
 }

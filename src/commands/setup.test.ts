@@ -64,11 +64,11 @@ describe("the manifest flow", () => {
     expect(maskUrls(terminal.text)).toMatchInlineSnapshot(`
       "Open http://127.0.0.1 in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.
       Signalman of acme is registered (https://github.com/apps/signalman), and its keys are in Secret signalman/signalman-github-app. Next steps:
-        1. Install it on the repositories that your GitRepos name: https://github.com/apps/signalman/installations/new
-        2. Its webhooks go to https://signalman.acme.example. Route that URL to the Service signalman in namespace signalman, port 80.
-        3. If Signalman is not installed yet, put the repository of your image into IMAGE, and run:
+        1. Install it on the repositories that your GitRepos use: https://github.com/apps/signalman/installations/new
+        2. GitHub sends webhooks to https://signalman.acme.example. Route that URL to the Service signalman in namespace signalman, port 80.
+        3. If Signalman is not installed yet, set IMAGE to your image repository and run:
            helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --reset-then-reuse-values --wait --set image.repository="\${IMAGE:?}" --set recommended=byApp --set publicUrl=https://signalman.acme.example
-      If Signalman already runs in namespace signalman, it loads the keys automatically within two minutes.
+      If Signalman is already running in namespace signalman, it loads the keys automatically within two minutes.
       "
     `);
     expect(done).toContain("/apps/signalman/installations/new");
@@ -106,7 +106,7 @@ describe("the manifest flow", () => {
     expect(github.world.manifests.registered).toMatchObject([
       { manifest: { hookUrl: "https://signalman.invalid/api/github/webhooks", events: ["check_run", "check_suite"] } },
     ]);
-    expect(terminal.text).toContain("Leave them on");
+    expect(terminal.text).toContain("Keep them enabled");
   });
 });
 
@@ -139,7 +139,7 @@ describe("which requests are accepted", () => {
     expect(await exitCode).toBe(1);
     expect(maskUrls(terminal.text)).toMatchInlineSnapshot(`
       "Open http://127.0.0.1 in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.
-      signalman setup: GitHub did not return the GitHub App's keys: GitHub does not know the code: it was used, or is older than an hour. Run setup again; if a GitHub App without a key is left, delete it on GitHub.
+      signalman setup: GitHub did not return the GitHub App's keys: GitHub does not know the code: it was used, or is older than an hour. Run setup again. If this attempt created a GitHub App, delete it on GitHub.
       "
     `);
     expect(github.world.requests.filter((it) => it.method === "POST")).toHaveLength(1);
@@ -158,7 +158,7 @@ describe("which requests are accepted", () => {
     stop.abort();
     expect(await exitCode).toBe(1);
     expect(terminal.text).toContain(
-      "cancelled before the browser returned from GitHub. Run setup again; if a GitHub App without a key is left",
+      "canceled before the browser returned from GitHub. Run setup again. If this attempt created a GitHub App",
     );
   });
 });
@@ -182,7 +182,7 @@ describe("before anything is registered", () => {
     const { terminal, exitCode } = startSetup("--namespace=ops");
     expect(await exitCode).toBe(1);
     expect(terminal.text).toBe(
-      "signalman setup: there is no namespace ops. If Fleet's controllers run in this cluster, create it: kubectl create namespace ops\n",
+      "signalman setup: namespace ops does not exist. If the Fleet controllers run in this cluster, create it: kubectl create namespace ops\n",
     );
   });
 
@@ -192,8 +192,8 @@ describe("before anything is registered", () => {
     const operand = startSetup("shop");
     expect(await operand.exitCode).toBe(2);
     expect(tooLong.terminal.text + operand.terminal.text).toMatchInlineSnapshot(`
-      "signalman setup: --app-name "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx" is not a valid GitHub App name. Use at most 34 characters, none of them invisible. [InvalidSetting]
-      signalman setup: takes flags only, and found "shop". Repeat the flag for each value, or see "signalman setup --help". [WrongArguments]
+      "signalman setup: --app-name "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx" is not a valid GitHub App name. Use at most 34 printable characters. [InvalidSetting]
+      signalman setup: expected only flags, but found "shop". Repeat the flag for each value, or see "signalman setup --help". [WrongArguments]
       "
     `);
   });

@@ -110,10 +110,10 @@ function failed({ trouble, remedy, mayPass }: { trouble: string; remedy: string;
 }
 
 const byHand =
-  "The keys are lost. Generate a new private key and webhook secret in the GitHub App's settings and create the Secret by hand (docs/reference/git-hosts.md#the-github-app), " +
+  "The keys are lost. Generate a new private key and webhook secret in the GitHub App's settings and create the Secret manually (docs/reference/git-hosts.md#the-github-app), " +
   "or delete the GitHub App and run setup again.";
 
-const keepsAsking = "Nothing is lost yet: the page in your browser asks again every few seconds. Press Ctrl-C to give up.";
+const keepsAsking = "Nothing is lost yet: the page in your browser retries every few seconds. Press Ctrl-C to cancel.";
 
 /** The Secret's other keys: `run` reads each as a variable. */
 function variablesOf({ gheHost, gitHubApiUrl }: Settings): Readonly<Record<string, string>> {
@@ -130,11 +130,11 @@ function nextSteps(
   const hooks =
     webhookSecret === ""
       ? "GitHub did not create a webhook secret. Set one in the GitHub App's settings, and in the Secret as WEBHOOK_SECRET."
-      : `Its webhooks go to ${publicUrl}. Route that URL to the Service signalman in namespace ${namespace}, port 80.`;
+      : `GitHub sends webhooks to ${publicUrl}. Route that URL to the Service signalman in namespace ${namespace}, port 80.`;
   const values = { ...(publicUrl !== "" && { publicUrl }), ...(settings.name !== "" && { name: settings.name }) };
   const install = remedies.install("If Signalman is not installed yet", namespace, values);
   const steps = [
-    `Install it on the repositories that your GitRepos name: ${installUrl}`,
+    `Install it on the repositories that your GitRepos use: ${installUrl}`,
     ...(publicUrl === "" ? [] : [hooks]),
     [install.message, ...install.commands].join("\n     "),
   ];
@@ -142,19 +142,19 @@ function nextSteps(
     `${oneLine(name)} is registered (${url}), and its keys are in Secret ${secret.name}. Next steps:`,
     ...steps.map((it, index) => `  ${index + 1}. ${it}`),
     ...(publicUrl === "" && settings.appExtras.includes("checks") ? [failingHooks] : []),
-    `If Signalman already runs in namespace ${namespace}, it loads the keys automatically within two minutes.`,
+    `If Signalman is already running in namespace ${namespace}, it loads the keys automatically within two minutes.`,
     "",
   ].join("\n");
 }
 
 const failingHooks =
-  'GitHub will list the GitHub App\'s webhooks as failed. Leave them on: Signalman finds each click on "Re-run" in that list.';
+  'GitHub will list the GitHub App\'s webhooks as failed. Keep them enabled: Signalman reads "Re-run" requests from that list.';
 
-const again = "Run setup again; if a GitHub App without a key is left, delete it on GitHub.";
+const again = "Run setup again. If this attempt created a GitHub App, delete it on GitHub.";
 
 function problemOf(error: unknown): string {
   const { name } = error as { name?: unknown };
   if (name === "TimeoutError") return `the browser did not return from GitHub within ${formatDuration(setupMs)}. ${again}`;
-  if (name === "AbortError") return `cancelled before the browser returned from GitHub. ${again}`;
+  if (name === "AbortError") return `canceled before the browser returned from GitHub. ${again}`;
   return clusterProblem(error);
 }

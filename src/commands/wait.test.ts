@@ -136,7 +136,7 @@ describe("what happens while it waits", () => {
     expect({ kind, tookS }).toEqual({ kind: "timeUp", tookS: 120 });
     expect(reason).toBe(
       `not deployed within 2m. ${github.first.slice(0, 7)} has no status "${context}" yet. Did you mean "fleet/fleet-default/shop2"? ` +
-        "It has fleet/fleet-default/shop2. The context is fleet/NAMESPACE/GITREPO, unless the Notification sets another one. " +
+        "The commit has fleet/fleet-default/shop2. The context is fleet/NAMESPACE/GITREPO, unless the Notification sets a different context. " +
         "With unchanged: skip, a commit that does not change the GitRepo gets no status",
     );
   });
@@ -148,7 +148,7 @@ describe("the command", () => {
     expect(await called({})).toEqual({
       exitCode: 3,
       stdout: "pending  1/2 clusters ready\n",
-      stderr: "signalman wait: not deployed within 1s. The status still says: pending  1/2 clusters ready\n",
+      stderr: "signalman wait: not deployed within 1s. The status is still: pending  1/2 clusters ready\n",
     });
     post("failure", "1/2 clusters failed: berlin");
     expect(await called({})).toEqual({ exitCode: 1, stdout: "failure  1/2 clusters failed: berlin\n", stderr: "" });
@@ -159,9 +159,12 @@ describe("the command", () => {
 
   test("wrong usage gives exit code 2 and a remedy, without calling GitHub", async () => {
     const short =
-      'is not a full SHA of 40 characters. Use "git rev-parse" to resolve a branch, a tag or a short SHA. [InvalidSetting]';
+      'is not a full 40-character SHA. Use "git rev-parse" to resolve a branch, a tag or a short SHA. [InvalidSetting]';
     const url = await called({ repository: "https://github.com/acme/shop.git" });
-    expect(url).toMatchObject({ exitCode: 2, stderr: expect.stringContaining("is not OWNER/NAME, here acme/shop.") as unknown });
+    expect(url).toMatchObject({
+      exitCode: 2,
+      stderr: expect.stringContaining("must have the format OWNER/NAME, in this case acme/shop.") as unknown,
+    });
     expect(await called({ commit: "4f2a91c" })).toMatchObject({
       exitCode: 2,
       stderr: `signalman wait: --commit "4f2a91c" ${short}\n`,
@@ -172,7 +175,7 @@ describe("the command", () => {
   });
 
   test("GitHub's refusals have exit code 2 and name the remedy", async () => {
-    expect((await called({ repository: "acme/shpo" })).stderr).toContain("GitHub has no repository acme/shpo");
+    expect((await called({ repository: "acme/shpo" })).stderr).toContain("The repository acme/shpo");
     expect((await called({}, { GITHUB_TOKEN: "old" })).stderr).toContain("GitHub rejected the token (401)");
 
     const vault = await github.world.createRepository("acme/vault", { private: true });
@@ -183,7 +186,7 @@ describe("the command", () => {
       exitCode: 2,
       stdout: "",
       stderr:
-        'signalman wait: The token may not read commit statuses (403). In a workflow give the job "permissions: { statuses: read }"; a fine-grained token ' +
+        'signalman wait: The token does not have permission to read commit statuses (403). In a workflow, set "permissions: { statuses: read }" on the job. A fine-grained token ' +
         "needs Commit statuses (read)\n",
     });
   });

@@ -50,16 +50,16 @@ function missing({
 }: Settings): readonly SettingProblem[] {
   const isGitHub = gitHost === "github";
   const remedies = [
-    repository === null && "--repository is missing. Write --repository OWNER/NAME.",
-    commit === "" && "--commit is missing. Write the full SHA; in a workflow it is ${{ github.sha }}.",
-    context === "" && "--context is missing. Write the name of the commit's status, as in fleet/fleet-default/shop.",
+    repository === null && "--repository is required. Use --repository OWNER/NAME.",
+    commit === "" && "--commit is required. Specify the full SHA. In a workflow, use ${{ github.sha }}.",
+    context === "" && "--context is required. Specify the context of the commit status, such as fleet/fleet-default/shop.",
     isGitHub &&
       repository?.owner.includes("/") === true &&
-      "--repository is not OWNER/NAME, as in acme/shop. For GitLab's subgroups, add --git-host gitlab.",
-    isGitHub && gitHostUrl !== "" && "--api-url needs --git-host with another host than github. For GitHub, set GITHUB_API_URL.",
-    !isGitHub && gitHostUrl === "" && `--api-url is missing. Write the server's address, as in https://${gitHost}.example.com.`,
+      "--repository must have the format OWNER/NAME, such as acme/shop. For GitLab subgroups, add --git-host gitlab.",
+    isGitHub && gitHostUrl !== "" && "--api-url requires a --git-host other than github. For GitHub, set GITHUB_API_URL.",
+    !isGitHub && gitHostUrl === "" && `--api-url is required. Specify the server URL, such as https://${gitHost}.example.com.`,
     !isGitHub && gitHostToken === "" && "GIT_HOST_TOKEN is not set. Set it to a token that can read the repository.",
-    isGitHub && gitHubToken === "" && "GITHUB_TOKEN is not set. In a workflow set it to ${{ github.token }}.",
+    isGitHub && gitHubToken === "" && "GITHUB_TOKEN is not set. In a workflow, set it to ${{ github.token }}.",
   ];
   return remedies.filter((it) => it !== false).map((message) => ({ code: "MissingSetting", message }));
 }

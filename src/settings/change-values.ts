@@ -11,7 +11,7 @@ export function parsePullRequest(typed: string): AskedChange | null {
       ? pullRequestAt(text.includes("://") ? text : `https://${text}`)
       : { repository: repository.toLowerCase(), number: Number(number) };
   if (asked !== null && asked.number > 0) return asked;
-  throw new Error("is not a pull request. Write 12, '#12', acme/shop#12, or its URL.");
+  throw new Error("is not a pull request. Use 12, '#12', acme/shop#12, or its URL.");
 }
 
 /** The beginning of a SHA, the address of a commit's page, or the version of a chart. */
@@ -21,6 +21,6 @@ export function parseCommitAsTyped(typed: string): AskedChange | null {
   if (sha !== undefined) return { commit: sha.toLowerCase() };
   if (isVersion(text)) return { commit: text };
   throw new Error(
-    'is neither 4 to 64 characters of a SHA, the URL of a commit, nor the version of a chart. Use "git rev-parse" to resolve a branch or a tag.',
+    'is not a SHA (4 to 64 characters), a commit URL or a chart version. Use "git rev-parse" to resolve a branch or a tag.',
   );
 }

@@ -7,7 +7,8 @@ const listing: readonly Subcommand[] = ["doctor", "status", "history", "board"];
 /** The subcommands for which a namespace is that of GitRepos. For the other two, it is Signalman's own. */
 const ofGitRepos: readonly Subcommand[] = ["render", "send", "explain", "record", ...listing];
 const all: readonly Subcommand[] = ["run", "setup", ...ofGitRepos];
-const namespaceOfFiles = "Namespace of --gitrepo, and of a Notification that names none. Default for the sample: fleet-default.";
+const namespaceOfFiles =
+  "Namespace for --gitrepo and for Notifications without a namespace. Default for the sample: fleet-default.";
 
 /** The part of `settingsTable` that chooses a cluster and a namespace. Its flags are spelled as in kubectl. */
 export const clusterSettings = {
@@ -16,13 +17,13 @@ export const clusterSettings = {
     variable: "KUBECONFIG",
     placeholder: "FILE",
     usedBy: all,
-    description: "Kubeconfig of the management cluster. Default: the Pod's own service account, else ~/.kube/config.",
+    description: "Kubeconfig of the management cluster. Default: the Pod's service account, or ~/.kube/config.",
   },
   kubeContext: {
     flag: "context",
     placeholder: "NAME",
     usedBy: all,
-    description: "Context of the kubeconfig. Default: the current one.",
+    description: "Kubeconfig context. Default: the current context.",
   },
   namespace: {
     flag: "namespace",
@@ -31,7 +32,7 @@ export const clusterSettings = {
     placeholder: "NAME",
     parse: parseName({ max: 63 }),
     usedBy: ["run", "setup"],
-    description: "Namespace of the Lease. Default: the Pod's own, else signalman.",
+    description: "Namespace of the Lease. Default: the Pod's namespace, or signalman.",
     descriptionFor: { setup: "Namespace of the Secret. Default: signalman." },
   },
   installNamespace: {
@@ -40,7 +41,7 @@ export const clusterSettings = {
     placeholder: "NAME",
     parse: parseName({ max: 63 }),
     usedBy: ["doctor", "send"],
-    description: "Namespace of the install to check. Default: that of the cluster's only install.",
+    description: "Namespace of the installation to check. Default: detected, if the cluster has only one installation.",
   },
   shownNamespace: {
     flag: "namespace",
@@ -52,9 +53,9 @@ export const clusterSettings = {
     descriptionFor: {
       render: namespaceOfFiles,
       send: namespaceOfFiles,
-      history: "Namespace of the GitRepos. Default: that of the context, or all if it has no history.",
-      explain: "Namespace of the GitRepo. Default: that of the context, or the GitRepo's own if the context's has no GitRepos.",
-      board: "Namespace of the GitRepos. Default: that of the context.",
+      history: "Namespace of the GitRepos. Default: the current namespace, or all namespaces if it has no history.",
+      explain: "Namespace of the GitRepo. Default: the current namespace. If it has no GitRepos, all namespaces are searched.",
+      board: "Namespace of the GitRepos. Default: the current namespace.",
     },
   },
   allNamespaces: {
@@ -62,6 +63,6 @@ export const clusterSettings = {
     short: "A",
     fallback: false,
     usedBy: listing,
-    description: "Shows the GitRepos of all namespaces.",
+    description: "Shows GitRepos in all namespaces.",
   },
 } as const satisfies Readonly<Record<string, Setting>>;

@@ -10,17 +10,16 @@ export const historySettings = {
     placeholder: "URL",
     parse: parseUrl,
     usedBy: ["run", "render", "send"],
-    description:
-      "Address at which people open the board. Statuses, check runs, comments and the presets' failures then link to it.",
+    description: "External URL of the board. Statuses, check runs, comments and failure messages from presets link to it.",
   },
   historyOutput: {
     flag: "output",
     short: "o",
-    placeholder: "FORM",
+    placeholder: "FORMAT",
     parse: parseOneOf(["text", "wide", "json"] as const),
     fallback: "text",
     usedBy: ["status", "history", "doctor"],
-    description: "Output format: text, wide (text in which nothing is cut) or json (one object). Default: text.",
+    description: "Output format: text, wide (untruncated text) or json. Default: text.",
   },
   askedPullRequest: {
     flag: "pull-request",
@@ -28,7 +27,7 @@ export const historySettings = {
     parse: parsePullRequest,
     fallback: null,
     usedBy: ["status"],
-    description: "Shows where this pull request is: 12, '#12', acme/shop#12 or its URL.",
+    description: "Shows where a pull request is deployed. Accepts 12, '#12', acme/shop#12 or a URL.",
   },
   askedCommit: {
     flag: "commit",
@@ -36,20 +35,20 @@ export const historySettings = {
     parse: parseCommitAsTyped,
     fallback: null,
     usedBy: ["status"],
-    description: "Shows where this commit is: at least 4 characters of its SHA, its URL, or the version of a HelmOp's chart.",
+    description: "Shows where a commit is deployed. Accepts a SHA (at least 4 characters), a URL or a HelmOp chart version.",
   },
   askedCluster: {
     flag: "cluster",
     placeholder: "NAME",
     usedBy: ["status"],
-    description: "Shows what runs on this downstream cluster: its name in Rancher, or in Fleet.",
+    description: "Shows what is deployed on a downstream cluster. Accepts its Rancher or Fleet name.",
   },
   askedTime: {
     flag: "at",
     placeholder: "TIME",
     usedBy: ["history"],
     description:
-      "Shows what ran at this time: '2h ago', 14:30, 'yesterday 14:30', '2026-11-23 14:30' or 2026-11-23T14:30:00Z. A time without a zone is local.",
+      "Shows what was deployed at this time: '2h ago', 14:30, 'yesterday 14:30', '2026-11-23 14:30' or 2026-11-23T14:30:00Z. The default time zone is local.",
   },
   // These two have no variable: many shells set HOST, which would open the board to the network.
   boardHost: {
@@ -58,7 +57,7 @@ export const historySettings = {
     fallback: "127.0.0.1",
     usedBy: ["board"],
     description:
-      "Address to listen on. Default: 127.0.0.1. On any other than a local one, whoever reaches it sees the board without a login.",
+      "Address to listen on. Default: 127.0.0.1. The board has no authentication, so anyone who can reach this address can view it.",
   },
   boardPort: {
     flag: "port",
@@ -66,6 +65,6 @@ export const historySettings = {
     parse: parseInteger({ min: 0, max: 65_535 }),
     fallback: 3100,
     usedBy: ["board"],
-    description: "Port of the page. 0 picks a free port. Default: 3100.",
+    description: "Port to listen on. 0 picks a free port. Default: 3100.",
   },
 } as const satisfies Readonly<Record<string, Setting>>;

@@ -7,5 +7,5 @@ export function formatList(items: readonly { name: string; description: string }
 
 export function describeUnknownName(kind: string, asked: string, names: readonly string[]): string {
   const meant = nearest(asked, names);
-  return `there is no ${kind} ${JSON.stringify(asked)}.${meant === null ? "" : ` Did you mean ${meant}?`}`;
+  return `unknown ${kind} ${JSON.stringify(asked)}.${meant === null ? "" : ` Did you mean ${meant}?`}`;
 }

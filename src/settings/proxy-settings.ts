@@ -16,7 +16,7 @@ export const proxySettings = {
     isSecret: true,
     usedBy,
     description:
-      "Proxy for GitHub and webhooks at https:// addresses; http://HOST:PORT or https://HOST:PORT, with USER:PASSWORD@ if the proxy needs them.",
+      "Proxy for HTTPS requests to GitHub and webhooks: http://HOST:PORT or https://HOST:PORT, optionally with USER:PASSWORD@.",
   },
   httpProxy: {
     variable: "HTTP_PROXY",
@@ -25,7 +25,7 @@ export const proxySettings = {
     parse: parseProxy,
     isSecret: true,
     usedBy,
-    description: "Proxy for GitHub and webhooks at http:// addresses.",
+    description: "Proxy for HTTP requests to GitHub and webhooks.",
   },
   noProxy: {
     variable: "NO_PROXY",
@@ -34,6 +34,6 @@ export const proxySettings = {
     parse: parseNoProxy,
     fallback: [],
     usedBy,
-    description: "Comma-separated hosts (including subdomains), addresses and CIDRs to reach without a proxy, or * for all.",
+    description: "Comma-separated hosts (including subdomains), IP addresses and CIDRs that bypass the proxy, or * for all.",
   },
 } as const satisfies Readonly<Record<string, Setting>>;

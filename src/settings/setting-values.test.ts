@@ -10,7 +10,7 @@ test.each([
 });
 
 test.each(["socks5://hunter2@proxy.example", "http://", "a b", "http://ann:%ffhunter2@proxy.example"])("no proxy: %s", (text) => {
-  expect(() => parseProxy(text)).toThrow(/^is not a proxy: [^2]*$/);
+  expect(() => parseProxy(text)).toThrow(/^is not a valid proxy URL\. [^2]*$/);
 });
 
 test.each([
@@ -24,7 +24,7 @@ test.each(["team-a", "team-a=shop", "=acme/shop", "Team=acme/shop", "a=b=acme/sh
   "no grant: %s",
   (text) => {
     expect(() => parseRepositoryGrant(text)).toThrow(
-      "is not NAMESPACE=OWNER/NAME, as in team-a=acme/shop; * and ? are wildcards, as in team-a=acme/*.",
+      "must have the format NAMESPACE=OWNER/NAME, such as team-a=acme/shop. * and ? are wildcards: team-a=acme/*.",
     );
   },
 );
@@ -36,5 +36,5 @@ test("a duration within bounds", () => {
 });
 
 test.each(["", "15", "900ms", "2h", "-1m", "1.5h"])("no such duration: %s", (text) => {
-  expect(() => withinAnHour(text)).toThrow("is not a duration from 1s to 1h, as in 15m or 1h30m.");
+  expect(() => withinAnHour(text)).toThrow("is not a duration from 1s to 1h, such as 15m or 1h30m.");
 });

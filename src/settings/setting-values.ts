@@ -11,7 +11,7 @@ export function parseInteger({ min, max }: { min: number; max: number }): (text:
   return (text) => {
     const number = /^\d{1,16}$/.test(text) ? Number(text) : Number.NaN;
     if (number >= min && number <= max) return number;
-    throw new Error(`is not a whole number from ${min} to ${max}.`);
+    throw new Error(`is not an integer from ${min} to ${max}.`);
   };
 }
 
@@ -29,7 +29,7 @@ export function parseName({ max }: { max: number }): (text: string) => string {
   return (text) => {
     if (text.length <= max && /^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/.test(text)) return text;
     throw new Error(
-      `is not a valid name. Use at most ${max} letters, digits, "-", "_" or ".", with a letter or digit at both ends.`,
+      `is not a valid name. Use at most ${max} letters, digits, "-", "_" or ".", and start and end with a letter or digit.`,
     );
   };
 }
@@ -38,14 +38,14 @@ export function parseName({ max }: { max: number }): (text: string) => string {
 export function parseLabels(text: string): readonly (readonly [key: string, value: string])[] {
   return text.split(",").map((label) => {
     const [, key, value] = /^([^\s=]+)=([^\s=]*)$/.exec(label.trim()) ?? [];
-    if (key === undefined || value === undefined) throw new Error("is not KEY=VALUE, as in team=payments.");
+    if (key === undefined || value === undefined) throw new Error("must have the format KEY=VALUE, such as team=payments.");
     return [key, value];
   });
 }
 
 export function parseUrl(text: string): string {
   const url = URL.canParse(text) ? new URL(text) : null;
-  if (url === null || !/^https?:$/.test(url.protocol)) throw new Error("is not a URL that begins with https:// or http://.");
+  if (url === null || !/^https?:$/.test(url.protocol)) throw new Error("is not a URL that starts with https:// or http://.");
   if (url.username !== "" || url.password !== "") throw new Error("must not contain a user name or password.");
   return text.replace(/\/+$/, "");
 }
@@ -55,7 +55,7 @@ export const appNameMax = 34;
 
 export function parseAppName(text: string): string {
   if (text.length <= appNameMax && text.trim() === text && !/\p{C}/u.test(text)) return text;
-  throw new Error(`is not a valid GitHub App name. Use at most ${appNameMax} characters, none of them invisible.`);
+  throw new Error(`is not a valid GitHub App name. Use at most ${appNameMax} printable characters.`);
 }
 
 /** `15m`, `1h30m`: milliseconds. */
@@ -63,7 +63,7 @@ export function parseDurationWithin({ minMs, maxMs }: { minMs: number; maxMs: nu
   return (text) => {
     const ms = parseDuration(text);
     if (ms !== null && ms >= minMs && ms <= maxMs) return ms;
-    throw new Error(`is not a duration from ${formatDuration(minMs)} to ${formatDuration(maxMs)}, as in 15m or 1h30m.`);
+    throw new Error(`is not a duration from ${formatDuration(minMs)} to ${formatDuration(maxMs)}, such as 15m or 1h30m.`);
   };
 }
 
@@ -71,7 +71,7 @@ export function parseDurationWithin({ minMs, maxMs }: { minMs: number; maxMs: nu
 export function parseGitRepoName(text: string): { readonly namespace: string; readonly name: string } | null {
   const named = parseFullOrBareName(text);
   if (named !== null) return named;
-  throw new Error("is not NAMESPACE/NAME, as in fleet-default/shop, or fleet-default/helmop/shop for a HelmOp.");
+  throw new Error("must have the format NAMESPACE/NAME, such as fleet-default/shop, or fleet-default/helmop/shop for a HelmOp.");
 }
 
 /** `acme/shop`: a repository on GitHub. */
@@ -79,16 +79,16 @@ export function parseRepositoryName(text: string): { readonly owner: string; rea
   const [, owner, name] = /^(\w[\w.-]{0,99}(?:\/\w[\w.-]{0,99})*)\/([A-Za-z0-9_.-]{1,100})$/.exec(text) ?? [];
   if (owner !== undefined && name !== undefined && !/^\.\.?$/.test(name)) return { owner, name };
   const meant = parseRepository(text);
-  const example = meant === null ? "as in acme/shop" : `here ${meant.owner}/${meant.name}`;
+  const example = meant === null ? "such as acme/shop" : `in this case ${meant.owner}/${meant.name}`;
   throw new Error(
-    `is not OWNER/NAME, ${example}. For a host other than github.com, set GITHUB_API_URL, or --git-host and --api-url.`,
+    `must have the format OWNER/NAME, ${example}. For a host other than github.com, set GITHUB_API_URL, or --git-host and --api-url.`,
   );
 }
 
 /** A full SHA-1 or SHA-256 commit id. A short SHA or a branch name may refer to another commit later. */
 export function parseCommit(text: string): string {
   if (/^([0-9a-f]{40}|[0-9a-f]{64})$/i.test(text)) return text.toLowerCase();
-  throw new Error('is not a full SHA of 40 characters. Use "git rev-parse" to resolve a branch, a tag or a short SHA.');
+  throw new Error('is not a full 40-character SHA. Use "git rev-parse" to resolve a branch, a tag or a short SHA.');
 }
 
 /** `team-a=acme/shop`, `team-*=acme/*:comments`: which namespaces may report to which repositories (`repositoryPolicy`). */
@@ -100,7 +100,7 @@ export function parseRepositoryGrant(text: string): RepositoryGrant {
   if (namespace !== undefined && repository !== undefined)
     return { namespace, ...(host !== undefined && { host }), repository, ...(only !== undefined && { only: "comments" }) };
   throw new Error(
-    "is not NAMESPACE=OWNER/NAME, as in team-a=acme/shop; * and ? are wildcards, as in team-a=acme/*. For one host only, write team-a=git.example.com:acme/shop. For comments alone, write team-a=acme/shop:comments.",
+    "must have the format NAMESPACE=OWNER/NAME, such as team-a=acme/shop. * and ? are wildcards: team-a=acme/*. To allow only one host, use team-a=git.example.com:acme/shop. To allow only comments, use team-a=acme/shop:comments.",
   );
 }
 
@@ -109,7 +109,9 @@ export function parseProxy(text: string): string {
   const url = URL.parse(text.includes("://") ? text : `http://${text}`);
   const isProxy = url !== null && /^https?:$/.test(url.protocol) && isEncoded(url.username) && isEncoded(url.password);
   if (isProxy) return url.href;
-  throw new Error("is not a proxy: use http://HOST:PORT or https://HOST:PORT, and percent-encode the user and password.");
+  throw new Error(
+    "is not a valid proxy URL. Use http://HOST:PORT or https://HOST:PORT, and percent-encode the user and password.",
+  );
 }
 
 function isEncoded(text: string): boolean {
@@ -122,11 +124,11 @@ function isEncoded(text: string): boolean {
 
 export function parseGitHost(text: string): HostName {
   const name = hostNames.find((it) => it === text.toLowerCase());
-  if (name === undefined) throw new Error(`is not a kind of git host. Allowed: ${hostNames.join(", ")}.`);
+  if (name === undefined) throw new Error(`is not a supported git host type. Allowed: ${hostNames.join(", ")}.`);
   return name;
 }
 
 export function parseHostName(text: string): string {
   if (/^[a-z0-9][a-z0-9.-]{0,252}$/i.test(text)) return text;
-  throw new Error("is not the name of a host. Write it without user and port, as in ssh.example.com.");
+  throw new Error("is not a valid hostname. Use a name without a user or port, such as ssh.example.com.");
 }

@@ -42,7 +42,7 @@ describe.each(subcommands)("the help of %s", (subcommand) => {
   });
 
   test("has examples, own flags, shared flags and variables in this order", () => {
-    expect(help.match(/^[A-Z][a-z ]+:$/gm)?.join("")).toMatch(/^Examples:(Flags:)?(Shared flags:)?(Variables:)?$/);
+    expect(help.match(/^[A-Z][a-z ]+:$/gm)?.join("")).toMatch(/^Examples:(Flags:)?(Shared flags:)?(Environment variables:)?$/);
   });
 
   test("lists exactly its flags and variables", () => {
@@ -61,7 +61,9 @@ describe.each(subcommands)("the help of %s", (subcommand) => {
 
 test("required flags are in the usage line, and own flags come before shared ones", () => {
   expect(helpOf("send")).toMatch(/^Usage: signalman send FILE… --event EVENT \[FLAGS\]\n/);
-  expect(helpOf("send")).toMatch(/\nFlags:\n {2}--event .*\nShared flags:.*--kubeconfig.*--allow-egress.*\nVariables:/s);
+  expect(helpOf("send")).toMatch(
+    /\nFlags:\n {2}--event .*\nShared flags:.*--kubeconfig.*--allow-egress.*\nEnvironment variables:/s,
+  );
   expect(helpOf("replay")).toMatch(/^Usage: .* --notification FILE /);
   expect(helpOf("wait")).toMatch(/^Usage: .* --context NAME /);
 });

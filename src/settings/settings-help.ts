@@ -23,7 +23,7 @@ export function helpOf(subcommand: Subcommand): string {
     Examples: examples.map((it) => `  signalman ${subcommand} ${it}`.trimEnd()),
     Flags: flags.filter((it) => !isShared(it)).map(toRow),
     "Shared flags": flags.filter(isShared).map(toRow),
-    Variables: used.filter((it) => it.flag === undefined).map(toRow),
+    "Environment variables": used.filter((it) => it.flag === undefined).map(toRow),
   }).flatMap(([title, rows]) => (rows.length === 0 ? [] : [`${title}:`, ...rows].join("\n")));
   return `${[`Usage: ${formatUsage(subcommand)}`, wrap(`${summary}. ${details}`, 0), ...sections].join("\n\n")}\n`;
 }

@@ -29,18 +29,20 @@ function gitHubRefusals(settings: Settings, subcommand: Subcommand): readonly Se
   const hasKey = privateKey !== "" || privateKeyPath !== "";
   const needsApp = appId !== 0 || (app && (hasKey || webhookSecret !== ""));
   const outsideOfApp = app ? ", or start with --no-app" : "";
-  if (needsApp && appId === 0) problems.push(missing(`APP_ID is not set. Set it to the id of the GitHub App${outsideOfApp}.`));
+  if (needsApp && appId === 0) problems.push(missing(`APP_ID is not set. Set it to the ID of the GitHub App${outsideOfApp}.`));
   if (needsApp && !hasKey) {
     problems.push(
-      missing(`Neither PRIVATE_KEY nor PRIVATE_KEY_PATH is set. Set one to the key of the GitHub App${outsideOfApp}.`),
+      missing(`Neither PRIVATE_KEY nor PRIVATE_KEY_PATH is set. Set one of them to the GitHub App's private key${outsideOfApp}.`),
     );
   }
   if (privateKey !== "" && privateKeyPath !== "")
-    problems.push(conflict("PRIVATE_KEY and PRIVATE_KEY_PATH are both set. Keep one."));
+    problems.push(conflict("PRIVATE_KEY and PRIVATE_KEY_PATH are both set. Set only one of them."));
   else if (needsApp && hasKey) problems.push(...keyRefusals(settings));
   if (gitHubToken !== "" && needsApp) {
     const withoutApp = subcommand === "run" ? " and start with --no-app" : "";
-    problems.push(conflict(`GITHUB_TOKEN is set and the GitHub App is on. Remove GITHUB_TOKEN, or unset APP_ID${withoutApp}.`));
+    problems.push(
+      conflict(`GITHUB_TOKEN is set and the GitHub App is enabled. Remove GITHUB_TOKEN, or unset APP_ID${withoutApp}.`),
+    );
   }
   return problems;
 }
@@ -59,9 +61,9 @@ function hostRefusals({ gheHost, gitHubApiUrl, gitHost }: Settings): readonly Se
   const problems: SettingProblem[] = [];
   // GitHub Actions always sets GITHUB_API_URL, so both may be set if they agree.
   if (gheHost !== "" && gitHubApiUrl !== "" && siteAtHost(gheHost).apiUrl !== siteOfApi(gitHubApiUrl).apiUrl)
-    problems.push(conflict("GHE_HOST and GITHUB_API_URL name different APIs. Keep one."));
+    problems.push(conflict("GHE_HOST and GITHUB_API_URL point to different APIs. Set only one of them."));
   if (gheHost !== "" && !/^[A-Za-z0-9]([-A-Za-z0-9.]*[A-Za-z0-9])?(:\d+)?$/.test(gheHost)) {
-    problems.push({ code: "InvalidSetting", message: "GHE_HOST is not a host. Write it without https:// and without a path." });
+    problems.push({ code: "InvalidSetting", message: "GHE_HOST is not a valid hostname. Omit https:// and any path." });
   }
   return problems;
 }
@@ -81,13 +83,15 @@ function workloadRefusals({
   workloadKubeconfig,
 }: Settings): readonly SettingProblem[] {
   if (rancherTokenFile !== "" && workloadKubeconfig !== "")
-    return [conflict("--rancher-token-file and --workload-kubeconfig are both set. Keep one.")];
+    return [conflict("--rancher-token-file and --workload-kubeconfig are both set. Set only one of them.")];
   if (rancherTokenFile !== "" && rancherUrl === "")
-    return [missing("--rancher-token-file needs Rancher's address. Set --rancher-url.")];
+    return [missing("--rancher-token-file requires the Rancher URL. Set --rancher-url.")];
   if (rancherTokenFile + workloadKubeconfig !== "" && workloadWorkspaces.length === 0)
-    return [missing("No workspace is named whose clusters may be read. Add --workload-workspace=fleet-default.")];
+    return [missing("Reading workloads requires at least one workspace. Add --workload-workspace=fleet-default.")];
   if (rancherUrl + workloadKubeconfig === "" && workloadWorkspaces.length > 0)
-    return [missing("--workload-workspace needs a way to its clusters. Set --rancher-url or --workload-kubeconfig.")];
+    return [
+      missing("--workload-workspace requires access to the downstream clusters. Set --rancher-url or --workload-kubeconfig."),
+    ];
   return [];
 }
 
@@ -103,7 +107,7 @@ function proxyRefusals({ noProxy }: Settings): readonly SettingProblem[] {
     .filter((it) => it.kind === "unreadable")
     .map(({ entry }) => ({
       code: "InvalidSetting",
-      message: `NO_PROXY has ${JSON.stringify(entry)} in it, which is neither *, a CIDR, an address nor a host. Allowed: "10.0.0.0/8,.example.com".`,
+      message: `NO_PROXY contains ${JSON.stringify(entry)}, which is not *, a CIDR, an IP address or a hostname. Example: "10.0.0.0/8,.example.com".`,
     }));
 }
 

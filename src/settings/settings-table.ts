@@ -40,7 +40,7 @@ export const settingsTable = {
     parse: parseName({ max: 40 }),
     usedBy: ["run", "render", "send", "replay", "setup"],
     description:
-      "Distinguishes installations that share a repository or a receiver: in status contexts, comments, events and stream names.",
+      "Distinguishes installations that share a repository or receiver. Appears in status contexts, comments, events and stream names.",
   },
   podUid: {
     variable: "POD_UID",
@@ -55,13 +55,13 @@ export const settingsTable = {
     placeholder: "ID",
     parse: parseName({ max: 63 }),
     usedBy: ["run"],
-    description: "Handles the GitRepos whose label fleet.cattle.io/shard-ref has this value. Default: those without the label.",
+    description: "Handles GitRepos whose fleet.cattle.io/shard-ref label has this value. Default: GitRepos without the label.",
   },
   app: {
     flag: "no-app",
     fallback: true,
     usedBy: ["run"],
-    description: "Disables the HTTP endpoint for GitHub's webhooks; no inbound traffic is needed then.",
+    description: "Disables the GitHub webhook endpoint, so no inbound traffic is required.",
   },
   restartOn: {
     flag: "restart-on",
@@ -75,7 +75,7 @@ export const settingsTable = {
     flag: "no-watcher",
     fallback: true,
     usedBy: ["run"],
-    description: "Disables the watcher: only the endpoint for GitHub's webhooks runs.",
+    description: "Disables the watcher. Only the GitHub webhook endpoint runs.",
   },
   appId: {
     variable: "APP_ID",
@@ -83,62 +83,61 @@ export const settingsTable = {
     parse: parseInteger({ min: 1, max: Number.MAX_SAFE_INTEGER }),
     fallback: 0,
     usedBy: gitHub,
-    description: "Id of the GitHub App.",
+    description: "GitHub App ID.",
   },
   privateKey: {
     variable: "PRIVATE_KEY",
     placeholder: "PEM",
     isSecret: true,
     usedBy: gitHub,
-    description: "Private key of the GitHub App: PEM, PEM with \\n for line ends, or base64 of it.",
+    description: "GitHub App private key: PEM, PEM with \\n for newlines, or base64-encoded PEM.",
   },
   privateKeyPath: {
     variable: "PRIVATE_KEY_PATH",
     placeholder: "FILE",
     usedBy: gitHub,
-    description: "File with the private key of the GitHub App.",
+    description: "Path to the GitHub App private key.",
   },
   webhookSecret: {
     variable: "WEBHOOK_SECRET",
     placeholder: "TEXT",
     isSecret: true,
     usedBy: ["run"],
-    description: "Secret of the GitHub App's webhooks. Without it, the webhook endpoint is disabled.",
+    description: "GitHub App webhook secret. Without it, the webhook endpoint is disabled.",
   },
   gitHubToken: {
     variable: "GITHUB_TOKEN",
     placeholder: "TOKEN",
     isSecret: true,
     usedBy: [...gitHub, "wait"],
-    description: "Token for GitHub, used instead of a GitHub App.",
-    descriptionFor: { wait: "Any token that can read commit statuses, such as the workflow's own." },
+    description: "GitHub token, used instead of a GitHub App.",
+    descriptionFor: { wait: "Any token that can read commit statuses, such as the workflow token." },
   },
   gheHost: {
     variable: "GHE_HOST",
     placeholder: "HOST",
     usedBy: [...gitHubHosts, "setup", "wait"],
-    description: "Host of your GitHub, as in github.example.com or acme.ghe.com. Default: github.com.",
+    description: "GitHub Enterprise hostname, such as github.example.com or acme.ghe.com. Default: github.com.",
   },
   gheSshHost: {
     variable: "GHE_SSH_HOST",
     placeholder: "HOST",
     parse: parseHostName,
     usedBy: gitHubHosts,
-    description: "The host in the GitRepos' SSH addresses, if it is not the host of your GitHub.",
+    description: "Hostname in the SSH URLs of GitRepos, if it differs from the GitHub hostname.",
   },
   gitHubApiUrl: {
     variable: "GITHUB_API_URL",
     placeholder: "URL",
     parse: parseUrl,
     usedBy: [...gitHubHosts, "setup", "wait"],
-    description: "Base URL of GitHub's API, if neither github.com nor GHE_HOST gives the right one.",
+    description: "Base URL of the GitHub API. Default: derived from GHE_HOST.",
   },
   extraAuthorities: {
     variable: "NODE_EXTRA_CA_CERTS",
     placeholder: "FILE",
     usedBy: [...gitHub, "setup", "wait"],
-    description:
-      "PEM file with the certificates of private CAs, to trust for GitHub and webhook receivers. Node reads it at startup.",
+    description: "PEM file with additional CA certificates to trust for GitHub and webhook receivers. Read at startup.",
   },
   agentCheckinIntervalMs: {
     flag: "agent-checkin-interval",
@@ -147,26 +146,26 @@ export const settingsTable = {
     parse: parseDurationWithin({ minMs: 1_000, maxMs: checkinIntervalMaxMs }),
     fallback: limits.checkinIntervalDefaultMs,
     usedBy: ["run", "render", "send", "explain", "board", "replay"],
-    description:
-      "Fleet's agentCheckinInterval, if it is not 15m. A cluster is silent after three intervals without a check-in, but at least 5 min.",
+    description: "Fleet's agentCheckinInterval, which determines when a cluster is considered offline. Default: 15m.",
   },
   requireSecretLabel: {
     flag: "require-secret-label",
     fallback: false,
     usedBy: egressGuarded,
-    description: "Lets Notifications use only the Secrets that have the label signalman.dev/secret=true.",
+    description: "Restricts Notifications to Secrets with the label signalman.dev/secret=true.",
   },
   appMetrics: {
     flag: "app-metrics",
     fallback: false,
     usedBy: ["run"],
-    description: "Exports the gauge signalman_app_failing, which names the apps that fail to all who can read the metrics.",
+    description:
+      "Exports the gauge signalman_app_failing, which exposes the names of failing apps to anyone who can read the metrics.",
   },
   strictEgress: {
     flag: "strict-egress",
     fallback: false,
     usedBy: egressGuarded,
-    description: "Refuses webhooks to private addresses too, and not only to link-local, loopback and metadata addresses.",
+    description: "Blocks webhooks to private addresses, in addition to link-local, loopback and metadata addresses.",
   },
   allowEgress: {
     flag: "allow-egress",
@@ -175,8 +174,7 @@ export const settingsTable = {
     isList: true,
     fallback: [],
     usedBy: [...egressGuarded, "render"],
-    description:
-      "Allows webhooks to addresses and hosts (including subdomains) that would otherwise be refused. Can be repeated.",
+    description: "Allows webhooks to addresses and hosts (including subdomains) that are otherwise blocked. Can be repeated.",
   },
   repositoryPolicy: {
     flag: "repository-policy",
@@ -187,7 +185,7 @@ export const settingsTable = {
     fallback: [],
     usedBy: ["run", "render", "send", "explain"],
     description:
-      "Lets GitRepos of the namespace report to the repository: OWNER/NAME on any host, or HOST:OWNER/NAME. With :comments at the end, only in comments. * and ? are wildcards. Required outside fleet-default and fleet-local. Can be repeated.",
+      "Allows GitRepos in a namespace to report to a repository: OWNER/NAME on any host, or HOST:OWNER/NAME. Append :comments to allow only comments. * and ? are wildcards. Required outside fleet-default and fleet-local. Can be repeated.",
   },
   ...proxySettings,
   ...workloadSettings,
@@ -206,7 +204,7 @@ export const settingsTable = {
     fallback: 3000,
     usedBy: ["run", "demo", "setup"],
     description: "Port of the web page. 0 picks a free port. Default: 3000.",
-    descriptionFor: { run: "Port for GitHub's webhooks. 0 picks a free port. Default: 3000." },
+    descriptionFor: { run: "Port for GitHub webhooks. 0 picks a free port. Default: 3000." },
   },
   opsPort: {
     flag: "ops-port",
@@ -215,7 +213,7 @@ export const settingsTable = {
     parse: parseInteger({ min: 0, max: 65_535 }),
     fallback: 9090,
     usedBy: ["run"],
-    description: "Port of /metrics, /healthz and /readyz. 0 picks a free port. Default: 9090.",
+    description: "Port for /metrics, /healthz and /readyz. 0 picks a free port. Default: 9090.",
   },
   logLevel: {
     flag: "log-level",

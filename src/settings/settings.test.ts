@@ -83,7 +83,7 @@ describe("where a value comes from", () => {
       },
     });
     expect(read("a=acme/cart:comment")).toMatchObject({
-      problems: [{ message: expect.stringContaining("For comments alone, write team-a=acme/shop:comments.") as string }],
+      problems: [{ message: expect.stringContaining("To allow only comments, use team-a=acme/shop:comments.") as string }],
     });
   });
 
@@ -145,22 +145,22 @@ describe("refusal to start", () => {
       "# WEBHOOK_SECRET unset, and nothing else to do
       MissingSetting: WEBHOOK_SECRET is not set or empty, so GitHub's webhooks cannot be verified. Set it to the GitHub App's webhook secret, or remove --no-watcher.
       # a Secret without APP_ID
-      MissingSetting: APP_ID is not set. Set it to the id of the GitHub App, or start with --no-app.
+      MissingSetting: APP_ID is not set. Set it to the ID of the GitHub App, or start with --no-app.
       # a Secret without PRIVATE_KEY
-      MissingSetting: Neither PRIVATE_KEY nor PRIVATE_KEY_PATH is set. Set one to the key of the GitHub App, or start with --no-app.
+      MissingSetting: Neither PRIVATE_KEY nor PRIVATE_KEY_PATH is set. Set one of them to the GitHub App's private key, or start with --no-app.
       # a Secret with WEBHOOK_SECRET alone
-      MissingSetting: APP_ID is not set. Set it to the id of the GitHub App, or start with --no-app.
-      MissingSetting: Neither PRIVATE_KEY nor PRIVATE_KEY_PATH is set. Set one to the key of the GitHub App, or start with --no-app.
+      MissingSetting: APP_ID is not set. Set it to the ID of the GitHub App, or start with --no-app.
+      MissingSetting: Neither PRIVATE_KEY nor PRIVATE_KEY_PATH is set. Set one of them to the GitHub App's private key, or start with --no-app.
       # an App without a key, without its endpoint
-      MissingSetting: Neither PRIVATE_KEY nor PRIVATE_KEY_PATH is set. Set one to the key of the GitHub App.
+      MissingSetting: Neither PRIVATE_KEY nor PRIVATE_KEY_PATH is set. Set one of them to the GitHub App's private key.
       # two keys
-      SettingConflict: PRIVATE_KEY and PRIVATE_KEY_PATH are both set. Keep one.
+      SettingConflict: PRIVATE_KEY and PRIVATE_KEY_PATH are both set. Set only one of them.
       # a token beside the GitHub App
-      SettingConflict: GITHUB_TOKEN is set and the GitHub App is on. Remove GITHUB_TOKEN, or unset APP_ID and start with --no-app.
+      SettingConflict: GITHUB_TOKEN is set and the GitHub App is enabled. Remove GITHUB_TOKEN, or unset APP_ID and start with --no-app.
       # two addresses of GitHub
-      SettingConflict: GHE_HOST and GITHUB_API_URL name different APIs. Keep one.
+      SettingConflict: GHE_HOST and GITHUB_API_URL point to different APIs. Set only one of them.
       # GHE_HOST with a scheme
-      InvalidSetting: GHE_HOST is not a host. Write it without https:// and without a path.
+      InvalidSetting: GHE_HOST is not a valid hostname. Omit https:// and any path.
       # a key that is none
       InvalidSetting: PRIVATE_KEY holds no private key. Use the .pem file that GitHub gave for the GitHub App, as it is or in base64.
       # a key's file that is not there
@@ -170,23 +170,23 @@ describe("refusal to start", () => {
       # nothing to run
       SettingConflict: --no-app and --no-watcher together leave nothing to run. Remove one of them.
       # a port that is none
-      InvalidSetting: PORT "70000" is not a whole number from 0 to 65535.
+      InvalidSetting: PORT "70000" is not an integer from 0 to 65535.
       # a level that is none
       InvalidSetting: LOG_LEVEL "inof" is not one of trace, debug, info, warn, error, fatal. Did you mean "info"?
       # an API URL that is none
-      InvalidSetting: GITHUB_API_URL "api.github.com" is not a URL that begins with https:// or http://.
+      InvalidSetting: GITHUB_API_URL "api.github.com" is not a URL that starts with https:// or http://.
       # a name that no status context can have
-      InvalidSetting: SIGNALMAN_NAME "prod eu" is not a valid name. Use at most 40 letters, digits, "-", "_" or ".", with a letter or digit at both ends.
+      InvalidSetting: SIGNALMAN_NAME "prod eu" is not a valid name. Use at most 40 letters, digits, "-", "_" or ".", and start and end with a letter or digit.
       # an unknown flag
-      UnknownFlag: there is no flag --no-ap. Did you mean --no-app?
+      UnknownFlag: unknown flag --no-ap. Did you mean --no-app?
       # a flag of another subcommand
-      UnknownFlag: there is no flag --commits. See "signalman run --help".
+      UnknownFlag: unknown flag --commits. See "signalman run --help".
       # a flag without its value
-      InvalidSetting: --port needs a value. Write --port=VALUE.
+      InvalidSetting: --port requires a value. Use --port=VALUE.
       # a switch with a value
-      InvalidSetting: --no-app takes no value. Write --no-app alone.
+      InvalidSetting: --no-app does not take a value. Remove the value.
       # a secret as a flag
-      UnknownFlag: there is no flag --webhook-secret. See "signalman run --help"."
+      UnknownFlag: unknown flag --webhook-secret. See "signalman run --help"."
     `);
   });
 
@@ -211,17 +211,17 @@ describe("refusal to start", () => {
       expect(said({})).toEqual([]);
       expect(said({ GITHUB_TOKEN: "t" })).toEqual([]);
       expect(said({ APP_ID: "7" })).toEqual([
-        "Neither PRIVATE_KEY nor PRIVATE_KEY_PATH is set. Set one to the key of the GitHub App.",
+        "Neither PRIVATE_KEY nor PRIVATE_KEY_PATH is set. Set one of them to the GitHub App's private key.",
       ]);
       expect(said({ APP_ID: "7", PRIVATE_KEY: samplePrivateKey, GITHUB_TOKEN: "t" })).toEqual([
-        "GITHUB_TOKEN is set and the GitHub App is on. Remove GITHUB_TOKEN, or unset APP_ID.",
+        "GITHUB_TOKEN is set and the GitHub App is enabled. Remove GITHUB_TOKEN, or unset APP_ID.",
       ]);
     }
   });
 
   test("a subcommand that takes only flags refuses operands", () => {
     expect(refusedFor(["--no-app", "--allow-egress", "10.0.0.0/8", "fd00::/8"])).toEqual([
-      'WrongArguments: takes flags only, and found "fd00::/8". Repeat the flag for each value, or see "signalman run --help".',
+      'WrongArguments: expected only flags, but found "fd00::/8". Repeat the flag for each value, or see "signalman run --help".',
     ]);
     for (const subcommand of ["demo", "setup"] as const) {
       expect(readSettings(subcommand, { args: ["x"], env: {} })).toMatchObject({ problems: [{ code: "WrongArguments" }] });
@@ -279,9 +279,9 @@ test("proxy variables may be uppercase or lowercase; an invalid proxy is refused
     refusedFor(["--no-app"], { HTTPS_PROXY: "http://ann:p%40ss@proxy.example:3128", http_proxy: "proxy.example:8080" }),
   ).toEqual([]);
   expect(refusedFor(["--no-app"], { https_proxy: "socks5://ann:hunter2@proxy.example" })).toEqual([
-    "InvalidSetting: HTTPS_PROXY is not a proxy: use http://HOST:PORT or https://HOST:PORT, and percent-encode the user and password.",
+    "InvalidSetting: HTTPS_PROXY is not a valid proxy URL. Use http://HOST:PORT or https://HOST:PORT, and percent-encode the user and password.",
   ]);
   expect(refusedFor(["--no-app"], { NO_PROXY: ".svc, a b" })).toEqual([
-    'InvalidSetting: NO_PROXY has "a b" in it, which is neither *, a CIDR, an address nor a host. Allowed: "10.0.0.0/8,.example.com".',
+    'InvalidSetting: NO_PROXY contains "a b", which is not *, a CIDR, an IP address or a hostname. Example: "10.0.0.0/8,.example.com".',
   ]);
 });

@@ -96,9 +96,9 @@ function readFlags(subcommand: Subcommand, args: readonly string[]): ReadFlags {
     const option = Object.hasOwn(options, token.name) ? options[token.name] : undefined;
     if (option === undefined) problems.push(unknownFlag(token.rawName, { subcommand, known: Object.keys(options) }));
     else if (option.type === "string" && token.value === undefined) {
-      problems.push({ code: "InvalidSetting", message: `${token.rawName} needs a value. Write ${token.rawName}=VALUE.` });
+      problems.push({ code: "InvalidSetting", message: `${token.rawName} requires a value. Use ${token.rawName}=VALUE.` });
     } else if (option.type === "boolean" && token.value !== undefined) {
-      problems.push({ code: "InvalidSetting", message: `${token.rawName} takes no value. Write ${token.rawName} alone.` });
+      problems.push({ code: "InvalidSetting", message: `${token.rawName} does not take a value. Remove the value.` });
     }
   }
   // An argument after an unknown flag is probably its value, so do not report it as well.
@@ -111,7 +111,7 @@ function strays(subcommand: Subcommand, operands: readonly string[]): readonly S
   if (operands.length === 0 || subcommandTexts[subcommand].operands !== "") return [];
   const found = operands.map((it) => JSON.stringify(it.slice(0, 100))).join(", ");
   const remedy = `Repeat the flag for each value, or see "signalman ${subcommand} --help".`;
-  return [{ code: "WrongArguments", message: `takes flags only, and found ${found}. ${remedy}` }];
+  return [{ code: "WrongArguments", message: `expected only flags, but found ${found}. ${remedy}` }];
 }
 
 function unknownFlag(
@@ -120,7 +120,7 @@ function unknownFlag(
 ): SettingProblem {
   const meant = nearest(rawName.replace(/^-+/, ""), known);
   const remedy = meant === null ? `See "signalman ${subcommand} --help".` : `Did you mean --${meant}?`;
-  return { code: "UnknownFlag", message: `there is no flag ${rawName}. ${remedy}` };
+  return { code: "UnknownFlag", message: `unknown flag ${rawName}. ${remedy}` };
 }
 
 function readSetting(
@@ -151,7 +151,7 @@ function readValue(
   text: string,
   { parse, source, isSecret }: { parse: (text: string) => unknown; source: string | undefined; isSecret: boolean },
 ): unknown {
-  if (text === "") throw new Error(`${source} is empty. Give it a value, or leave it out.`);
+  if (text === "") throw new Error(`${source} is empty. Set a value, or omit it.`);
   try {
     return parse(text);
   } catch (error) {

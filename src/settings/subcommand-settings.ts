@@ -1,4 +1,5 @@
 import { type EventType, eventTypes } from "../core/notification/rule.ts";
+import { suggestEvent } from "../core/notification/schema/suggest-event.ts";
 import type { Setting } from "./setting.ts";
 import {
   parseAppName,
@@ -23,19 +24,23 @@ const waitDefaultMs = 1_200_000;
 export const checkOutputs = ["text", "json", "github"] as const;
 /** The subcommands that take a Notification and an event. */
 const trying: readonly Subcommand[] = ["render", "send"];
-/** "": not given. */
-const parseEvent: (text: string) => EventType | "" = parseOneOf(eventTypes);
+
+/** The type includes "", which is the value if the flag is not set. */
+function parseEvent(text: string): EventType | "" {
+  const event = eventTypes.find((it) => it === text);
+  if (event === undefined) throw new Error(`is not an event type. ${suggestEvent(text)}`);
+  return event;
+}
 
 /** The part of `settingsTable` that `run` does not use. */
 export const subcommandSettings = {
   output: {
     flag: "output",
-    placeholder: "FORM",
+    placeholder: "FORMAT",
     parse: parseOneOf(checkOutputs),
     fallback: "text",
     usedBy: ["check"],
-    description:
-      "How errors are printed: text (file:line:column: message [code]), json (one object), github (annotations of GitHub Actions). Default: text.",
+    description: "Output format: text, json or github (GitHub Actions annotations). Default: text.",
   },
   event: {
     flag: "event",
@@ -52,20 +57,20 @@ export const subcommandSettings = {
     fallback: null,
     usedBy: trying,
     description:
-      "Uses the current state of this GitRepo instead of the sample. For an app event, uses one of its apps in the sample. Needs a kubeconfig.",
+      "Uses the current state of this GitRepo instead of the sample. App events combine one of its apps with sample data. Requires a kubeconfig.",
   },
   triedApp: {
     flag: "app",
     placeholder: "NAME",
     usedBy: trying,
     description:
-      "The app of an app event. With --gitrepo, one of its apps, with the real namespace, labels and stage. Default for the sample: web.",
+      "App name for app events. With --gitrepo, selects an app and uses its real namespace, labels and stage. Default for the sample: web.",
   },
   triedAppNamespace: {
     flag: "app-namespace",
     placeholder: "NAME",
     usedBy: trying,
-    description: "The namespace of the sample's app. Default: shop.",
+    description: "Namespace of the sample app. Default: shop.",
   },
   triedAppLabels: {
     flag: "app-label",
@@ -74,49 +79,49 @@ export const subcommandSettings = {
     isList: true,
     fallback: [],
     usedBy: trying,
-    description: "A label of the sample's app. Can be repeated. Default: team=shop.",
+    description: "Label of the sample app. Can be repeated. Default: team=shop.",
   },
   triedStage: {
     flag: "stage",
     placeholder: "NAME",
     usedBy: trying,
-    description: "The stage of the sample. With --gitrepo, only this stage.",
+    description: "Stage of the sample. With --gitrepo, selects this stage.",
   },
   notificationName: {
     flag: "notification",
     placeholder: "NAME",
     usedBy: trying,
-    description: "Only the Notification or ClusterNotification of this name.",
+    description: "Selects a Notification or ClusterNotification by name.",
   },
   destination: {
     flag: "destination",
     placeholder: "NAME",
     usedBy: trying,
-    description: "Only the destinations of this name.",
+    description: "Selects destinations by name.",
   },
   renderOutput: {
     flag: "output",
     short: "o",
-    placeholder: "FORM",
+    placeholder: "FORMAT",
     parse: parseOneOf(["text", "json"] as const),
     fallback: "text",
     usedBy: trying,
-    description: "How requests are printed: text (as in an .http file) or json (one line each). Default: text.",
+    description: "Output format: text (.http file syntax) or json (JSON Lines). Default: text.",
   },
   explainOutput: {
     flag: "output",
     short: "o",
-    placeholder: "FORM",
+    placeholder: "FORMAT",
     parse: parseOneOf(["text", "json"] as const),
     fallback: "text",
     usedBy: ["explain"],
-    description: "Output format: text or json (one object). Default: text.",
+    description: "Output format: text or json. Default: text.",
   },
   explainNotifications: {
     flag: "notifications",
     fallback: false,
     usedBy: ["explain"],
-    description: "Shows instead what Notifications send for the GitRepo, and where each field comes from.",
+    description: "Shows what Notifications send for the GitRepo and where each field is set, instead of the rollout.",
   },
   repository: {
     flag: "repository",
@@ -125,7 +130,7 @@ export const subcommandSettings = {
     parse: parseRepositoryName,
     fallback: null,
     usedBy: ["wait"],
-    description: "The repository that has the commit. Required outside GitHub Actions, which sets the variable.",
+    description: "Repository that contains the commit. Required outside GitHub Actions, which sets the variable.",
   },
   commit: {
     flag: "commit",
@@ -140,7 +145,7 @@ export const subcommandSettings = {
     placeholder: "NAME",
     usedBy: ["wait"],
     isRequired: true,
-    description: "Name of the commit's status, as GitHub shows it: fleet/NAMESPACE/GITREPO, with target.name in brackets.",
+    description: "Context of the commit status: fleet/NAMESPACE/GITREPO, followed by any target name in parentheses.",
   },
   gitHost: {
     flag: "git-host",
@@ -149,7 +154,7 @@ export const subcommandSettings = {
     parse: parseGitHost,
     fallback: "github",
     usedBy: ["wait"],
-    description: `The kind of git host: ${hostNames.join(", ")}. Default: github.`,
+    description: `Git host type: ${hostNames.join(", ")}. Default: github.`,
   },
   gitHostUrl: {
     flag: "api-url",
@@ -157,14 +162,14 @@ export const subcommandSettings = {
     placeholder: "URL",
     parse: parseUrl,
     usedBy: ["wait"],
-    description: "The address of a git host other than GitHub, as in a destination's apiUrl.",
+    description: "URL of a git host other than GitHub, in the same format as a destination's apiUrl.",
   },
   gitHostToken: {
     variable: "GIT_HOST_TOKEN",
     placeholder: "TOKEN",
     isSecret: true,
     usedBy: ["wait"],
-    description: "A token that can read the repository at --api-url.",
+    description: "Token that can read the repository at --api-url.",
   },
   waitBranch: {
     flag: "branch",
@@ -172,7 +177,7 @@ export const subcommandSettings = {
     placeholder: "NAME",
     usedBy: ["wait"],
     description:
-      "The branch on which to look for a newer commit that deployed this one, if Fleet skipped it. Default: the workflow's branch, else the repository's default branch.",
+      "Branch to search for a newer deployed commit if Fleet skipped this commit. Default: the workflow's branch, or the default branch.",
   },
   waitTimeoutMs: {
     flag: "timeout",
@@ -187,7 +192,7 @@ export const subcommandSettings = {
     placeholder: "NAME",
     parse: parseName({ max: 39 }),
     usedBy: ["setup"],
-    description: "The organization on GitHub that the GitHub App belongs to. Default: the user who is logged in to GitHub.",
+    description: "Organization that owns the GitHub App. Default: the signed-in GitHub user.",
   },
   appName: {
     flag: "app-name",
@@ -195,7 +200,7 @@ export const subcommandSettings = {
     parse: parseAppName,
     usedBy: ["setup"],
     description:
-      "Name of the GitHub App. It must be unique on GitHub; you can change it on GitHub's page. Default: Signalman, then --organization and --name; with a random end if that is too long or has no organization.",
+      "Unique name of the GitHub App. You can edit it on GitHub. Default: Signalman, followed by --organization and --name. A random suffix is added to truncated names and names without an organization.",
   },
   publicUrl: {
     flag: "public-url",
@@ -203,7 +208,7 @@ export const subcommandSettings = {
     parse: parseUrl,
     usedBy: ["setup"],
     description:
-      "URL at which GitHub reaches Signalman (your Ingress). Webhooks go to URL/api/github/webhooks. Without it, no webhooks arrive.",
+      "Public URL of Signalman (your Ingress). GitHub sends webhooks to URL/api/github/webhooks. Without it, Signalman receives no webhooks.",
   },
   appExtras: {
     flag: "with",
@@ -213,13 +218,13 @@ export const subcommandSettings = {
     fallback: [],
     usedBy: ["setup"],
     description:
-      "checks lets the GitHub App write check runs (checkRun). GitHub then opens a check suite on every push, so use it only if you want check runs.",
+      "Allows the GitHub App to write check runs (checkRun). GitHub then creates a check suite on every push, so use it only if you need check runs.",
   },
   once: {
     flag: "once",
     fallback: false,
     usedBy: ["demo"],
-    description: "Plays the story to its end, prints what was sent, and exits.",
+    description: "Runs the demo scenario once, prints what was sent, and exits.",
   },
   notifications: {
     flag: "notification",
@@ -234,13 +239,13 @@ export const subcommandSettings = {
     flag: "commits",
     placeholder: "FILE",
     usedBy: ["replay"],
-    description: "History of the repository: JSON lines {sha, parents, message, pullRequest?}. Default: the recording's own.",
+    description: "Git history as JSON Lines: {sha, parents, message, pullRequest?}. Default: the history in the recording.",
   },
   gitHubConfirms: {
     flag: "github-confirms",
     fallback: false,
     usedBy: ["replay"],
     description:
-      "Simulates asking GitHub for the branch head, so successes come sooner. Otherwise a later poll by Fleet confirms a commit.",
+      "Simulates querying GitHub for the branch head, so successes are reported sooner. Otherwise, a later Fleet poll confirms the commit.",
   },
 } as const satisfies Readonly<Record<string, Setting>>;

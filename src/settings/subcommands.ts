@@ -6,77 +6,78 @@ export const subcommandTexts = {
   demo: {
     operands: "",
     summary: "Runs Signalman against a simulated cluster, Fleet and GitHub",
-    details: "Serves a page where you can watch and change the simulation.",
+    details: "Serves a page where you can watch and control the simulation.",
     examples: ["", "--once"],
   },
   doctor: {
     operands: "",
-    summary: "Shows what Signalman will do in your fleet, and what blocks a message",
+    summary: "Checks your fleet for problems that block notifications",
     details:
-      "Lists stages, production, failing apps, git hosts and Helm values, and the remedy for each problem. It only reads. " +
-      "Exit codes: 0 nothing found; 1 something cannot arrive; 2 wrong usage; 3 nothing found, but you may not read all that it checks.",
+      "Lists stages, failing apps, git hosts, required Helm values and a fix for each problem. Makes no changes. " +
+      "Exit codes: 0 no errors; 1 errors found; 2 usage error; 3 no errors, but some checks were skipped.",
     examples: ["", "--context rancher -n fleet-default -o wide"],
   },
   setup: {
     operands: "",
-    summary: "Creates the GitHub App, and stores its keys in a Secret",
-    details: "Serves a local page where you review the permissions. The Secret is signalman-github-app. Prints no secrets.",
+    summary: "Creates the GitHub App and stores its keys in a Secret",
+    details:
+      "Serves a local page where you review the permissions. The Secret is named signalman-github-app. The keys are never printed.",
     examples: ["--organization acme", "--organization acme --public-url https://signalman.example.com"],
   },
   recipe: {
     operands: "[NAME]",
-    summary: "Prints a ready Notification for Slack, PagerDuty or another service",
-    details: "Its first lines name the Secret that it needs. Without a name, lists the recipes.",
+    summary: "Prints a ready-to-use Notification for Slack, PagerDuty or another service",
+    details: "The header comment describes the required Secret. Without a name, lists the recipes.",
     examples: ["", "slack | kubectl apply -f -", "pagerduty > pagerduty.yaml"],
   },
   preset: {
     operands: "[NAME]",
-    summary: "Prints a webhook preset with its templates, for your own wording",
+    summary: "Prints a webhook preset and its templates, so you can customize them",
     details: "The output is a full Notification. Without a name, lists the presets.",
     examples: ["", "slack > slack.yaml"],
   },
   check: {
     operands: "FILE…",
     summary: "Validates Notifications without a cluster",
-    details:
-      "Reads files, folders, or - for the standard input. Exit codes: 1 errors found; 2 wrong usage or an unreadable file.",
+    details: "Reads files, folders or standard input (-). Exit codes: 1 errors found; 2 usage error or unreadable file.",
     examples: ["slack.yaml", "notifications/ --output github"],
   },
   render: {
     operands: "FILE…",
     summary: "Prints the HTTP requests that Notifications would send",
-    details: "Uses a sample rollout, masks secrets, and sends nothing. Only --gitrepo needs a cluster, credentials or a proxy.",
+    details:
+      "Uses a sample rollout, masks secrets, and sends nothing. Only --gitrepo requires a cluster, credentials or a proxy.",
     examples: ["slack.yaml --event AppFailed --stage prod", "hook.yaml --event GitRepoReady --gitrepo fleet-default/shop"],
   },
   send: {
     operands: "FILE…",
     summary: "Sends a test message to the destinations of Notifications",
-    details:
-      "Prints each request and its result, and exits with 1 if one was not delivered. Does not affect the installed Signalman.",
+    details: "Prints each request and its result, and exits with 1 if a delivery fails. Does not affect the installed Signalman.",
     examples: ["slack.yaml --event AppFailed --stage prod", "hook.yaml --event BundleFailed --allow-egress 127.0.0.1"],
   },
   status: {
     operands: "[APP | NAMESPACE/GITREPO]",
-    summary: "Shows what runs where, and since when",
-    details: "Prints a table of apps and stages, from the history that a Notification keeps.",
+    summary: "Shows what is deployed in each stage, and since when",
+    details: "Requires a Notification that records rollout history.",
     examples: ["", "web", "--pull-request 12"],
   },
   history: {
     operands: "[APP | NAMESPACE/GITREPO]",
     summary: "Lists rollouts, newest first",
-    details: "Without a name, lists those of all apps.",
+    details: "Without a name, lists the rollouts of all apps.",
     examples: ["web", "-A --at 'yesterday 14:30'"],
   },
   explain: {
     operands: "[NAMESPACE/]GITREPO",
-    summary: "Shows whether a GitRepo's commit is deployed, or what it waits for",
-    details: "Exits with 1 if it is not deployed. If it can ask the git host, also shows a newer commit that Fleet has not seen.",
+    summary: "Shows whether a GitRepo's commit is deployed, or what it is waiting for",
+    details:
+      "Exits with 1 if it is not deployed. With access to the git host, also shows a newer commit that Fleet has not picked up.",
     examples: ["fleet-default/shop", "shop --notifications"],
   },
   board: {
     operands: "",
     summary: "Serves a web page of apps, stages and rollouts",
-    details: "It only reads, with your kubeconfig.",
+    details: "The board is read-only and uses your kubeconfig.",
     examples: ["-A", "-n fleet-default --port 8080"],
   },
   wait: {
@@ -84,13 +85,13 @@ export const subcommandTexts = {
     summary: "Waits until a commit is deployed, without access to the cluster",
     details:
       "Follows Signalman's commit status and prints each change. " +
-      "Exit codes: 0 deployed, possibly as part of a newer commit; 1 failed or rolled back; 2 wrong usage, or GitHub rejected the request; 3 timed out.",
+      "Exit codes: 0 deployed, possibly as part of a newer commit; 1 failed or rolled back; 2 usage error, or the git host rejected the request; 3 timed out.",
     examples: ['--context fleet/fleet-default/shop --repository acme/shop --commit "$(git rev-parse HEAD)"'],
   },
   record: {
     operands: "FILE",
     summary: "Records the cluster's Fleet objects, for a bug report",
-    details: "Runs until you press Ctrl-C. The file has no Secrets and no contents of bundles.",
+    details: "Runs until you press Ctrl-C. The file excludes Secrets and bundle contents.",
     examples: ["fleet.jsonl.gz"],
   },
   replay: {
@@ -101,8 +102,8 @@ export const subcommandTexts = {
   },
   run: {
     operands: "",
-    summary: "Watches Fleet and reports deployments; the Helm chart starts this",
-    details: "Also receives GitHub's webhooks. Runs until it is stopped.",
+    summary: "Watches Fleet and reports deployments (started by the Helm chart)",
+    details: "Also receives GitHub webhooks. Runs until stopped.",
     examples: ["--no-app --log-level debug"],
   },
 };

@@ -14,7 +14,7 @@ export const workloadSettings = {
     isList: true,
     fallback: [],
     usedBy,
-    description: "Workspace whose clusters are read, for the causes that Pods show and the images that run. Can be repeated.",
+    description: "Workspace whose clusters Signalman queries for Pod errors and running images. Can be repeated.",
   },
   rancherUrl: {
     flag: "rancher-url",
@@ -22,7 +22,7 @@ export const workloadSettings = {
     placeholder: "URL",
     parse: parseRancherUrl,
     usedBy,
-    description: "Address of Rancher. A failure then links to its workload's page there.",
+    description: "Rancher URL. Failure messages link to the workload in Rancher.",
   },
   rancherTokenFile: {
     flag: "rancher-token-file",

@@ -95,17 +95,17 @@ test("each error has a position, the value found and a remedy", () => {
     9:3: This is the control character U+001B, which YAML does not allow. Remove it. [InvalidYaml]
 
     # a tab that indents
-    6:1: This is not YAML: tabs are not allowed for indentation. Use spaces. [InvalidYaml]
+    6:1: Invalid YAML: tabs are not allowed for indentation. Use spaces. [InvalidYaml]
 
     # a no-break space that indents
-    7:6: This is a no-break space, perhaps from a web page. Use a normal space. [InvalidYaml]
+    7:6: This is a non-breaking space, possibly copied from a web page. Use a regular space. [InvalidYaml]
 
     # a name with a no-break space
     6:14: spec.destinations[0].name: "name" is required. Add it: a string. [MissingField]
     6:7: spec.destinations[0]["name\\u{a0}"]: There is no field "name\\u{a0}" here. Did you mean "name"? [UnknownField]
 
     # a no-break space after a colon
-    4:6: This is a no-break space, perhaps from a web page. Use a normal space. [InvalidYaml]
+    4:6: This is a non-breaking space, possibly copied from a web page. Use a regular space. [InvalidYaml]
 
     # an example with what Markdown has around it
     1:1: This line is a Markdown code fence. Remove it and the closing fence. [InvalidYaml]
@@ -113,25 +113,25 @@ test("each error has a position, the value found and a remedy", () => {
     # a mark of byte order in the middle
     10:14: apiVersion: "apiVersion" is required. Add it: "signalman.dev/v1alpha1". [MissingField]
     10:1: ["\\u{feff}apiVersion"]: There is no field "\\u{feff}apiVersion" here. Did you mean "apiVersion"? [UnknownField]
-    12:19: metadata.name: Notification fleet-default/deployments is in this file twice; only the last one would be kept. Remove one of the two. [DuplicateName]
+    12:19: metadata.name: Notification fleet-default/deployments is defined twice in this file, and only the last definition would be applied. Remove the duplicate. [DuplicateName]
 
     # a field twice
-    7:7: "name" appears twice in one object. Remove one of the two. [InvalidYaml]
+    7:7: "name" appears twice in one object. Remove the duplicate. [InvalidYaml]
 
     # a field twice, the other one in JSON
-    1:26: "kind" appears twice in one object. Remove one of the two. [InvalidYaml]
+    1:26: "kind" appears twice in one object. Remove the duplicate. [InvalidYaml]
 
     # an alias of nothing
-    8:23: There is no anchor "&nothing" before this alias. A string that begins with * needs quotes. [InvalidYaml]
+    8:23: There is no anchor "&nothing" before this alias. A string that starts with * must be quoted. [InvalidYaml]
 
     # a text that begins with *
-    6:13: This is not YAML: Alias cannot be an empty string. [InvalidYaml]
+    6:13: Invalid YAML: Alias cannot be an empty string. [InvalidYaml]
 
     # a merge of a text
-    7:7: << takes an object, or an alias of one (*name). Write its fields out. [InvalidYaml]
+    7:7: << requires an object or an alias (*name) of an object. List the fields explicitly. [InvalidYaml]
 
     # a small file that would grow without end
-    2:10: The aliases (*name) of this document make it too large. Replace them with their values. [InvalidYaml]
+    2:10: The aliases (*name) in this document make it too large. Replace them with their values. [InvalidYaml]
 
     # an object that holds itself
     5:3: spec.timing.timing: There is no field "timing" here. It belongs beside "timing". [UnknownField]
@@ -141,7 +141,7 @@ test("each error has a position, the value found and a remedy", () => {
     9:…: The nesting is too deep to parse. A Notification needs far fewer levels. [InvalidYaml]
 
     # JSON that ends too early
-    1:64: This is not YAML: Flow map must end with a }. [InvalidYaml]
+    1:64: Invalid YAML: Flow map must end with a }. [InvalidYaml]
 
     # a list as a key
     1:1: ["[ a, b ]"]: There is no field "[ a, b ]" here. Allowed: apiVersion, kind, metadata, spec, status. [UnknownField]
@@ -150,10 +150,10 @@ test("each error has a position, the value found and a remedy", () => {
     9:1: [""]: There is no field "" here. Allowed: apiVersion, kind, metadata, spec, status. [UnknownField]
 
     # a broken document between others
-    11:1: This is not YAML: Flow sequence in block collection must be sufficiently indented and end with a ]. [InvalidYaml]
+    11:1: Invalid YAML: Flow sequence in block collection must be sufficiently indented and end with a ]. [InvalidYaml]
     19:9: spec.destinations[0].github.comitStatus: There is no field "comitStatus" here. Did you mean "commitStatus"? [UnknownField]
     18:7: spec.destinations[0].github: github has none of commitStatus, checkRun, pullRequestComment, deployment and repositoryDispatch. Add one of them. [DestinationType]
-    14:19: metadata.name: Notification fleet-default/deployments is in this file twice; only the last one would be kept. Remove one of the two. [DuplicateName]
+    14:19: metadata.name: Notification fleet-default/deployments is defined twice in this file, and only the last definition would be applied. Remove the duplicate. [DuplicateName]
 
     # ends of lines of Windows
     8:9: spec.destinations[0].github.comitStatus: There is no field "comitStatus" here. Did you mean "commitStatus"? [UnknownField]
@@ -180,7 +180,7 @@ test.each([
 test("a file whose lines end with CR alone is told so, once", () => {
   const { findings } = checkSource({ file: "-", text: good.replaceAll("\n", "\r"), isNamed: true });
   expect(findings).toMatchObject([
-    { line: 1, message: "This line ends with CR alone. Save the file with LF or CRLF line ends." },
+    { line: 1, message: "This line ends with a bare CR. Save the file with LF or CRLF line endings." },
   ]);
 });
 
@@ -223,7 +223,7 @@ test("links to files are read, links to folders are skipped, and broken links ar
   await symlink("itself.yaml", join(folder, "itself.yaml"));
   await symlink("nowhere", join(folder, "nowhere.yaml"));
   expect(await read()).toEqual([
-    "./itself.yaml: it is a link that leads to itself (ELOOP)",
+    "./itself.yaml: it is a symbolic link loop (ELOOP)",
     `./link.yaml: ${good.length}`,
     "./nowhere.yaml: it does not exist (ENOENT)",
     `./real/a.yaml: ${good.length}`,
@@ -232,7 +232,7 @@ test("links to files are read, links to folders are skipped, and broken links ar
 
 test("a folder without YAML or JSON files is reported", async () => {
   await writeFile(join(folder, "README.md"), "");
-  expect(await read()).toEqual([".: the folder has no file that ends with .yaml, .yml or .json"]);
+  expect(await read()).toEqual([".: the folder contains no .yaml, .yml or .json files"]);
 });
 
 test("an endless file is read only up to the limit", async () => {

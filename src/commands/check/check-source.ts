@@ -102,7 +102,7 @@ function secretIn(value: unknown): readonly string[] {
 }
 
 function newNames({ object, place }: CheckedNotification): readonly Finding[] {
-  const message = '"on" is named "events" now. Rename it; the old name still works.';
+  const message = '"on" has been renamed to "events". Use the new name; the old name still works.';
   return formerEventsIn(objectOf(object)).map((path) => place({ code: "RenamedField", path, message }));
 }
 
@@ -112,8 +112,8 @@ function repeated({ parsed, place }: CheckedNotification, before: ReadonlySet<st
   if (identityOf(parsed).name === "" || !before.has(name)) return [];
   const own = parsed.kind === "valid" ? parsed.notification : null;
   const mayOverride = own !== null && !isClusterWide(own) && !selectsAll(own);
-  const hint = mayOverride ? ` If both are overrides, rename one, and write "overrides: ${familyNameOf(own)}" in its spec.` : "";
-  const message = `${name} is in this file twice; only the last one would be kept. Remove one of the two.${hint}`;
+  const hint = mayOverride ? ` If both are overrides, rename one and set "overrides: ${familyNameOf(own)}" in its spec.` : "";
+  const message = `${name} is defined twice in this file, and only the last definition would be applied. Remove the duplicate.${hint}`;
   return [place({ code: "DuplicateName", path: ["metadata", "name"], message })];
 }
 
@@ -148,7 +148,7 @@ function checkObject(
     return { file, ...position, code: problem.code as ProblemCode, message: formatProblem(problem) };
   };
   const words = ambiguousWords(node, placed).map(({ word, line, column }): Finding => {
-    const message = `kubectl reads ${printable(word)} without quotes as true or false. Put it in quotes, or write true or false.`;
+    const message = `kubectl reads ${printable(word)} without quotes as a boolean. Quote it, or use true or false.`;
     return { file, line, column, code: "AmbiguousYaml", message };
   });
   const parsed = parseNotification(value);

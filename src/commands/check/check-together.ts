@@ -74,7 +74,7 @@ export function checkDoubts(checked: readonly CheckedNotification[]): readonly F
 function asUnchecked(problem: Problem): Problem {
   return {
     ...problem,
-    message: `In these files: ${problem.message} If it is in another file, pass that too, so that both are checked together.`,
+    message: `In these files: ${problem.message} If it is in another file, pass that file too, so that both are checked together.`,
   };
 }
 

@@ -3,8 +3,8 @@ import type { YamlError } from "./yaml-errors.ts";
 
 const expressionKeys: ReadonlySet<unknown> = new Set(["when", "deliveredWhen", "lostWhen"]);
 
-const ofTag = `YAML reads "!" as a tag, and drops it with the word after it. Put the whole expression in quotes, like when: '!endsFailure'.`;
-const ofComment = `"#" begins a comment, so this field has no value. Put the value in quotes, like "#deploys".`;
+const ofTag = `YAML reads "!" as a tag, and drops it along with the next word. Quote the entire expression, for example when: '!endsFailure'.`;
+const ofComment = `"#" starts a comment, so this field has no value. Quote the value, for example "#deploys".`;
 
 /** Finds values without quotes whose first character is YAML's own. Nobody who reads the parsed object can see what was lost. */
 export function lostValues(document: Document.Parsed, text: string): readonly YamlError[] {

@@ -43,7 +43,7 @@ export async function readSources(
 async function readFolder(folder: string, signal: AbortSignal): Promise<readonly (Source | Unreadable)[]> {
   const sources: (Source | Unreadable)[] = [];
   for (const file of await filesOf(folder)) sources.push(typeof file === "string" ? await readFile(file, signal) : file);
-  const nothing = { file: folder, reason: "the folder has no file that ends with .yaml, .yml or .json" };
+  const nothing = { file: folder, reason: "the folder contains no .yaml, .yml or .json files" };
   return sources.length > 0 ? sources : [nothing];
 }
 
@@ -95,7 +95,7 @@ async function readSource({ file, stream }: { file: string; stream: Readable }):
 const reasons: Readonly<Record<string, string>> = {
   EACCES: "permission denied",
   EISDIR: "it is a folder",
-  ELOOP: "it is a link that leads to itself",
+  ELOOP: "it is a symbolic link loop",
   ENOENT: "it does not exist",
 };
 

@@ -23,7 +23,7 @@ function problemOf(body: string, events?: readonly string[], when?: string): str
 
 test("a body that is JSON until a cluster fails is found, with the event and the remedy", () => {
   expect(problemOf(failedNames(","))).toMatch(
-    /^spec\.destinations\.0\.webhook\.body: Line 1, column 1: For GitRepoFailed: .* is not valid JSON\. .* write \{\{#unless @last\}\},\{\{\/unless\}\}/,
+    /^spec\.destinations\.0\.webhook\.body: Line 1, column 1: For GitRepoFailed: .* is not valid JSON\. .* with \{\{#unless @last\}\},\{\{\/unless\}\}/,
   );
   expect(problemOf(failedNames(""))).toContain("For GitRepoFailed: ");
   expect(problemOf(failedNames("{{#unless @last}},{{/unless}}"))).toBe("");
@@ -51,7 +51,7 @@ test.each([
 
 test.each([
   ['{"all": [{{#each rollout.changes.changed}}{{json name}}{{/each}}]}', "with two bundles in each list of changes"],
-  ['{"removed": {{rollout.changes.removedCount}} }', "with changes that are not known"],
+  ['{"removed": {{rollout.changes.removedCount}} }', "with unknown changes"],
   ['{"over": 1{{#if endsFailure}},{{/if}} }', "after a failure"],
 ])("%s fails only %s", (body, expected) => {
   expect(problemOf(body, ["GitRepoReady"])).toContain(expected);

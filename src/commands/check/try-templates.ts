@@ -78,8 +78,7 @@ function bodiesOf(written: WrittenWebhook, config: WebhookConfig): readonly Body
   return written.body === undefined ? later : [first, ...later];
 }
 
-const listHint =
-  "Between the entries of a list write {{#unless @last}},{{/unless}}, and use {{json x}} for a value that may be missing.";
+const listHint = "Separate list items with {{#unless @last}},{{/unless}}, and use {{json x}} for a value that may be missing.";
 
 function firstProblem(destination: WrittenDestination, body: Body): Omit<Problem, "path"> | null {
   const preset = presetOf(destination);
@@ -126,7 +125,7 @@ function samplesOf(event: EventType): readonly { readonly words: string; readonl
       ? []
       : [
           { words: " with two bundles in each list of changes", message: sampleMessage(event, { rollout: { changes: lists } }) },
-          { words: " with changes that are not known", message: sampleMessage(event, { rollout: { changes: undefined } }) },
+          { words: " with unknown changes", message: sampleMessage(event, { rollout: { changes: undefined } }) },
         ]),
   ];
 }

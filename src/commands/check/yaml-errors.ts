@@ -38,7 +38,7 @@ export function unreadableCharacter(text: string): YamlError | null {
 /** kubectl divides a file into documents only at lines that end with LF. So such a file is refused, and not converted. */
 function loneCarriageReturn(text: string): YamlError | null {
   const offset = text.search(/\r(?![\r\n]|$)/);
-  return offset === -1 ? null : { offset, message: "This line ends with CR alone. Save the file with LF or CRLF line ends." };
+  return offset === -1 ? null : { offset, message: "This line ends with a bare CR. Save the file with LF or CRLF line endings." };
 }
 
 /**
@@ -59,7 +59,7 @@ function copiedAlong(text: string): YamlError | null {
   }
   const space = /(?::|^ *)\u00a0/m.exec(text);
   if (space === null) return null;
-  const message = "This is a no-break space, perhaps from a web page. Use a normal space.";
+  const message = "This is a non-breaking space, possibly copied from a web page. Use a regular space.";
   return { offset: space.index + space[0].length - 1, message };
 }
 
@@ -72,9 +72,9 @@ function causes(errors: readonly YAMLError[]): readonly YamlError[] {
 }
 
 function sentenceOf(code: string, message: string): string {
-  if (code === "TAB_AS_INDENT") return "This is not YAML: tabs are not allowed for indentation. Use spaces.";
+  if (code === "TAB_AS_INDENT") return "Invalid YAML: tabs are not allowed for indentation. Use spaces.";
   if (code === "RESOURCE_EXHAUSTION") return "The nesting is too deep to parse. A Notification needs far fewer levels.";
-  return `This is not YAML: ${message.split("\n", 1)[0] ?? ""}.`;
+  return `Invalid YAML: ${message.split("\n", 1)[0] ?? ""}.`;
 }
 
 function repeatedKeys(document: Document.Parsed): readonly YamlError[] {
@@ -85,7 +85,7 @@ function repeatedKeys(document: Document.Parsed): readonly YamlError[] {
       for (const { key } of items) {
         if (!isScalar(key)) continue;
         const { value } = key;
-        const message = `${printable(String(value))} appears twice in one object. Remove one of the two.`;
+        const message = `${printable(String(value))} appears twice in one object. Remove the duplicate.`;
         if (seen.has(value)) errors.push({ offset: offsetOf(key), message });
         seen.add(value);
       }
@@ -103,8 +103,8 @@ function aliasErrors(document: Document.Parsed): readonly YamlError[] {
   } catch (error) {
     const isMerge = !(error instanceof ReferenceError);
     const message = isMerge
-      ? "<< takes an object, or an alias of one (*name). Write its fields out."
-      : "The aliases (*name) of this document make it too large. Replace them with their values.";
+      ? "<< requires an object or an alias (*name) of an object. List the fields explicitly."
+      : "The aliases (*name) in this document make it too large. Replace them with their values.";
     return [{ offset: offsetOf(firstOf(document, isMerge ? isBadMerge : isAlias)), message }];
   }
 }
@@ -116,7 +116,7 @@ function unknownAliases(document: Document.Parsed): readonly YamlError[] {
     Node(_, node) {
       if (!isAlias(node)) anchors.add(node.anchor ?? "");
       else if (!anchors.has(node.source)) {
-        const message = `There is no anchor ${printable(`&${node.source}`)} before this alias. A string that begins with * needs quotes.`;
+        const message = `There is no anchor ${printable(`&${node.source}`)} before this alias. A string that starts with * must be quoted.`;
         errors.push({ offset: offsetOf(node), message });
       }
     },

@@ -37,7 +37,7 @@ test.each([false, true])("agents that keep the former interval need a restart of
   for (const name of ["east", "west"]) stage.cluster(name, { env: "prod" }, new Date(Date.now() - 360_000).toISOString());
   const { stdout } = await stage.doctor();
   expect(stdout).toContain(restart);
-  expect(stdout).not.toMatch(/AGENT_CHECKIN_INTERVAL|silent/);
+  expect(stdout).not.toMatch(/AGENT_CHECKIN_INTERVAL|^Clusters /m);
 });
 
 test("a cluster whose redeployed agent never started is silent", async () => {

@@ -51,12 +51,12 @@ export function intervalFindings(checkins: Checkins, { install, remedies, fleetN
   // A single agent with the former interval would page again and again, so it rules out the advice of a shorter one.
   if (isContradicted || (overdue.length > 0 && ownMs !== fleetMs)) {
     const names = listNames(overdue.toSorted(), overdue.length);
-    const message = `Fleet's agentCheckinInterval is ${interval}, but the last check-in of ${names} is older. An agent keeps its former interval until Fleet's controller restarts. Unless these clusters are down, restart it, and run doctor again:`;
+    const message = `Fleet's agentCheckinInterval is ${interval}, but the last check-in of ${names} is older than that. Agents keep their previous interval until the Fleet controller restarts. Unless these clusters are down, restart the controller and run doctor again:`;
     const restart = remedies.kubectl("rollout", "restart", "deployment/fleet-controller", { "--namespace": fleetNamespace });
     return warn({ message, commands: [restart] });
   }
   if (ownMs === null || ownMs === fleetMs) return [];
-  const effect = ownMs > fleetMs ? "a dead cluster is reported late" : "a healthy cluster may be called silent";
+  const effect = ownMs > fleetMs ? "offline clusters are reported late" : "healthy clusters may be reported as offline";
   const found = `Fleet's agents check in every ${interval}, but Signalman expects ${formatDuration(ownMs)}, so ${effect}.`;
   if (!isAllowedInterval(fleetMs))
     return warn({ message: `${found} Signalman supports 1s to 24h, so change Fleet's interval.`, commands: [] });

@@ -26,12 +26,12 @@ test("several installs are listed, and none gets a command until the user has ch
   const stage = await withInstall(await start());
   stage.gitRepo("team-a/shop", "https://github.com/acme/shop");
   addLookalike(stage);
-  const message = expect.stringMatching(/is in billing, signalman\..* --signalman-namespace/);
+  const message = expect.stringMatching(/label in billing, signalman\..* --signalman-namespace/);
   expect(await stage.findings()).toEqual({
     exitCode: 3,
     findings: [{ severity: "notChecked", code: "InstallNotChosen", message, commands: [] }],
   });
-  expect((await stage.doctor()).stdout).not.toContain("Signalman runs");
+  expect((await stage.doctor()).stdout).not.toContain("Signalman is running");
   expect(await commandsOf(stage, "--signalman-namespace", "signalman")).toEqual([
     expect.stringMatching(/^helm upgrade signalman deploy\/chart --namespace signalman .*team-a=acme\/shop/),
   ]);
@@ -62,7 +62,7 @@ test("the only install needs no flag in another namespace if a cluster admin has
     subjects,
     roleRef: { kind: "ClusterRole", name: "signalman" },
   });
-  expect((await stage.doctor()).stdout).toContain("Signalman runs in the namespace billing.");
+  expect((await stage.doctor()).stdout).toContain("Signalman is running in the namespace billing.");
 });
 
 test("before the install, a Deployment with the label changes nothing", async () => {

@@ -33,8 +33,8 @@ export async function chooseInstall(reader: UserReader, namespace: string): Prom
     return { install, findings: [], isAmbiguous: false };
   const candidates = installs.map((it) => it.namespace).sort();
   const message =
-    `${unchecked}: a Deployment with its label is in ${listNames(candidates, 0, Infinity)}. ` +
-    "Anyone who may create a Deployment can set that label, so name the namespace of your install with --signalman-namespace.";
+    `${unchecked}: found a Deployment with Signalman's label in ${listNames(candidates, 0, Infinity)}. ` +
+    "Anyone who can create a Deployment can set that label, so specify the namespace of your installation with --signalman-namespace.";
   return {
     install: forbidden,
     findings: [{ severity: "notChecked", code: "InstallNotChosen", message, commands: [] }],

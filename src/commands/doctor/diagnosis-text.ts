@@ -53,7 +53,7 @@ export function diagnosisText(diagnosis: Diagnosis, showing: Showing): string {
 function firstOf(texts: readonly string[], { max, what, width }: { max: number; what: string; width: number }): string {
   const more = width === Infinity ? 0 : texts.length - max;
   return more > 0
-    ? `${texts.slice(0, max).join("")}  and ${more.toLocaleString("en")} more ${what}, which -o wide shows\n`
+    ? `${texts.slice(0, max).join("")}  and ${more.toLocaleString("en")} more ${what} (use -o wide to show all)\n`
     : texts.join("");
 }
 
@@ -64,11 +64,11 @@ function namesText(names: readonly string[], { max, width }: { max: number; widt
 function headlines({ kubernetes, fleet, signalman: { state, namespace } }: Diagnosis): readonly string[] {
   const support = (name: string, { version, isSupported }: Version) =>
     version === null
-      ? `${name}'s version is not known.`
+      ? `The ${name} version is unknown.`
       : `${name} ${version} is ${isSupported === true ? "" : "not "}supported.`;
   const states = {
-    running: `Signalman runs in the namespace ${namespace}.`,
-    stopped: "Signalman does not run.",
+    running: `Signalman is running in the namespace ${namespace}.`,
+    stopped: "Signalman is not running.",
     notInstalled: "Signalman is not installed.",
     notChecked: "",
   };
@@ -90,8 +90,8 @@ function workspaceText({ namespace, clusters, appsApart, gitRepos, apps }: Works
         return [stage || "(none)", isProduction ? "yes" : "no", why, prefix + names];
       }),
     );
-  const rows = [...rowsOf(clusters, (it) => it.displayName, ""), ...rowsOf(appsApart, (it) => it.app, "the app ")];
-  const [header = "", ...lines] = aligned([["STAGE", "PRODUCTION", "WHY", "CLUSTERS"], ...rows]);
+  const rows = [...rowsOf(clusters, (it) => it.displayName, ""), ...rowsOf(appsApart, (it) => it.app, "app ")];
+  const [header = "", ...lines] = aligned([["STAGE", "PRODUCTION", "REASON", "CLUSTERS"], ...rows]);
   // A count of 0 is left out, because the user may only lack the right to see them.
   const counts = Object.entries({ cluster: clusters, GitRepo: gitRepos, app: apps }).flatMap(([what, { length }]) =>
     length === 0 ? [] : counted(length, what),
@@ -115,7 +115,7 @@ function troublesText({ troubles, silentClusters, workspaces }: Diagnosis, { wid
   const silent = silentClusters.length === 0 ? "" : line(`Clusters ${silentText(silentClusters)}`, width);
   if (troubles === null || workspaces.every((it) => it.apps.length === 0)) return silent;
   const [first] = troubles;
-  if (first === undefined) return `No app is in trouble now.\n${silent}`;
+  if (first === undefined) return `No apps have problems.\n${silent}`;
   const groups = Map.groupBy(troubles, (it) => JSON.stringify([it.app, it.kind, it.isProduction]));
   const lines = [...groups.values()].flatMap((same) =>
     same.slice(0, 1).map(({ app, kind, isProduction }) => {
@@ -127,7 +127,7 @@ function troublesText({ troubles, silentClusters, workspaces }: Diagnosis, { wid
     }),
   );
   const why = remedies.signalman(["explain", first.gitRepo]);
-  return `In trouble now (for the cause: ${why})\n${firstOf(lines, { max: shownMax.troubles, what: "troubles", width })}${silent}`;
+  return `Apps with problems (for details: ${why})\n${firstOf(lines, { max: shownMax.troubles, what: "problems", width })}${silent}`;
 }
 
 function hostsText({ gitHosts }: Diagnosis, width: number): string {
@@ -143,7 +143,7 @@ function installText({ helmValues }: Diagnosis, { width, remedies, installNamesp
   const hasGrants = helmValues.some((it) => "repositoryPolicy" in it.values);
   const opening = `To install Signalman${hasGrants ? " without the grants" : ""}`;
   const { message, commands } = remedies.install(opening, installNamespace || defaultNamespace, valuesWithoutGrants(helmValues));
-  const values = needed.length === 0 ? "" : `This fleet needs these Helm values.\n${needed.join("")}`;
+  const values = needed.length === 0 ? "" : `Your fleet requires these Helm values.\n${needed.join("")}`;
   return values + line(message, width) + commandLines(commands);
 }
 
@@ -156,8 +156,8 @@ function resultOf({ findings, signalman }: Diagnosis): string {
     (it) => findings.filter(({ severity }) => severity === it).length,
   );
   const counts = `${counted(errors, "error")}, ${counted(warnings, "warning")}${unchecked === 0 ? "" : `, ${unchecked} not checked`}.`;
-  if (errors > 0) return `${counts} Something cannot arrive.`;
-  if (unchecked > 0) return `${counts} Whether all can arrive is not known.`;
-  if (signalman.state === "notInstalled") return `${counts} Nothing stands against the install.`;
-  return `${counts} Nothing in the cluster stops a message. No receiver was tried.`;
+  if (errors > 0) return `${counts} Some notifications cannot be delivered.`;
+  if (unchecked > 0) return `${counts} The result is incomplete.`;
+  if (signalman.state === "notInstalled") return `${counts} Ready to install.`;
+  return `${counts} Nothing in the cluster blocks notifications. Receivers were not tested.`;
 }

@@ -143,27 +143,32 @@ async function installFindings(sources: Installed): Promise<readonly Finding[]> 
 
 /** What is not checked without each kind. */
 const shownBy: Readonly<Record<ReadKind, string>> = {
-  GitRepo: "the GitRepos",
-  HelmOp: "the HelmOps",
-  Cluster: "the stages",
-  ClusterGroup: "the stages",
-  Job: "the health of apps",
-  Bundle: "the health of apps",
-  BundleDeployment: "the health of apps",
-  Notification: "what is reported or paged",
-  ClusterNotification: "what is reported or paged",
-  Delivery: "what is stuck",
+  GitRepo: "GitRepos",
+  HelmOp: "HelmOps",
+  Cluster: "stages",
+  ClusterGroup: "stages",
+  Job: "app health",
+  Bundle: "app health",
+  BundleDeployment: "app health",
+  Notification: "notification and paging coverage",
+  ClusterNotification: "notification and paging coverage",
+  Delivery: "stuck deliveries",
 };
 
 /** `ownNamespace` is "" if the reader has asked for no other. */
 function unreadFindings({ unread, isNarrowed }: ReadFleet, ownNamespace: string): readonly Finding[] {
   const kinds = (Object.keys(shownBy) as ReadKind[]).filter((it) => unread.has(it));
   const what = [...new Set(kinds.map((it) => shownBy[it]))].join(", ");
-  const remedy = `list their objects. To look at another than ${ownNamespace}, name it with -n`;
+  const remedy = `list their objects. To check a namespace other than ${ownNamespace}, specify it with -n`;
   return [
     ...(kinds.length === 0
       ? []
-      : [notChecked(capitalised(what), `list the kinds ${kinds.join(", ")}. If you may in one namespace, name it with -n`)]),
-    ...(isNarrowed && ownNamespace !== "" ? [notChecked("The other namespaces", remedy)] : []),
+      : [
+          notChecked(
+            capitalised(what),
+            `list the kinds ${kinds.join(", ")}. If you have access to one namespace, specify it with -n`,
+          ),
+        ]),
+    ...(isNarrowed && ownNamespace !== "" ? [notChecked("Other namespaces", remedy)] : []),
   ];
 }

@@ -34,7 +34,12 @@ export interface Finding {
 }
 
 export function notChecked(what: string, lackedRight: string): Finding {
-  return { severity: "notChecked", code: "NotChecked", message: `${what}: you may not ${lackedRight}.`, commands: [] };
+  return {
+    severity: "notChecked",
+    code: "NotChecked",
+    message: `${what}: you do not have permission to ${lackedRight}.`,
+    commands: [],
+  };
 }
 
 /** `1 cluster`, `1,000 clusters`. */

@@ -43,7 +43,7 @@ const breakages: readonly (readonly [string, (stage: DoctorStage) => unknown, st
   ],
   ["the Lease is old", stopped(() => {}), "error NotRunning", "last seen 10 min ago", "logs deployment/signalman"],
   ["no image", stopped(unpulled), "error NotRunning", "signalman:9 cannot be pulled", 'image.repository="${IMAGE:?}"'],
-  ["an update has no image", unpulled, "warning PodsFail", "still runs", "helm upgrade"],
+  ["an update has no image", unpulled, "warning PodsFail", "is running, but one of its Pods is failing", "helm upgrade"],
   [
     "a crash",
     stopped(container({ lastState: { terminated: { exitCode: 2, message: "a\nPRIVATE_KEY is no key." } } })),
@@ -55,14 +55,14 @@ const breakages: readonly (readonly [string, (stage: DoctorStage) => unknown, st
     "no node",
     stopped(pod({ conditions: [{ reason: "Unschedulable", message: "no memory" }] })),
     "error NotRunning",
-    "no node takes it: no memory.",
+    "the Pod cannot be scheduled: no memory.",
     "describe pod one",
   ],
   [
     "uninstalled",
     stopped((it) => it.remove("Deployment", "signalman/signalman")),
     "error NotRunning",
-    "has no Deployment",
+    "has no Signalman Deployment",
     "helm upgrade --install",
   ],
   [
@@ -76,7 +76,7 @@ const breakages: readonly (readonly [string, (stage: DoctorStage) => unknown, st
     "no GitHub App",
     (it) => it.remove("Secret", "signalman/signalman-github-app"),
     "error NotInstalled",
-    "neither a GitHub App",
+    "no GitHub App or token",
     "bin/signalman setup --organization acme --namespace signalman",
   ],
   [
@@ -90,7 +90,7 @@ const breakages: readonly (readonly [string, (stage: DoctorStage) => unknown, st
     "only another host",
     (it) => ["shop", "search"].map((name) => it.gitRepo(`fleet-default/${name}`, `git@gitlab.com:a/${name}`)),
     "error NotInstalled",
-    "seems to be GitLab",
+    "appears to be GitLab",
     "--set gitlab.apiUrl=https://gitlab.com",
   ],
   [
@@ -104,7 +104,7 @@ const breakages: readonly (readonly [string, (stage: DoctorStage) => unknown, st
     "no label",
     withPager((it) => it.secret("fleet-default/pagerduty", { routingKey: "k" }, { isLabelled: false })),
     "error SecretMissing",
-    "lacks the label",
+    "does not have the label",
     "kubectl label secret pagerduty",
   ],
   [
@@ -129,7 +129,7 @@ const breakages: readonly (readonly [string, (stage: DoctorStage) => unknown, st
       it.secret("fleet-local/pagerduty", { routingKey: "k" }),
     ],
     "error SecretMissing",
-    "may not read the Secret fleet-local/pagerduty",
+    "does not have permission to read the Secret fleet-local/pagerduty",
     `--set-json 'secrets.namespaces=["fleet-default","fleet-local"]'`,
   ],
   [
@@ -161,7 +161,7 @@ const breakages: readonly (readonly [string, (stage: DoctorStage) => unknown, st
     "no Notification",
     (it) => it.remove("ClusterNotification", "/deployments"),
     "error Unreported",
-    "There is no Notification",
+    "There are no Notifications",
     "clusterNotification.enabled=true",
   ],
   [
@@ -175,7 +175,7 @@ const breakages: readonly (readonly [string, (stage: DoctorStage) => unknown, st
     "a GitRepo left out",
     (it) => it.notification("/deployments", `${hook}\ngitRepos: { names: [shop] }`),
     "warning Unreported",
-    "Nothing reports fleet-default/search.",
+    "No notifications are sent for fleet-default/search.",
     "explain fleet-default/search --notifications",
   ],
   [
@@ -196,7 +196,7 @@ const breakages: readonly (readonly [string, (stage: DoctorStage) => unknown, st
     "another check-in interval",
     (it) => it.fleetConfig("v0.16.1", "1m"),
     "warning CheckinInterval",
-    "a dead cluster is reported late",
+    "offline clusters are reported late",
     "--set env.AGENT_CHECKIN_INTERVAL=1m",
   ],
 ];
@@ -263,7 +263,7 @@ test("reports that are stuck are one finding, in place of the condition", async 
   for (const { namespace, name, spec } of player.documents.values())
     stage.put({ kind: "Delivery", metadata: { namespace, name }, spec });
   const stuck =
-    /^Stuck for .*: 1 report of Notification fleet-default\/hook to "hook", about fleet-default\/shop. The cause: example.com answered 503.$/;
+    /^Stuck for .*: 1 message from Notification fleet-default\/hook to "hook", about fleet-default\/shop. Cause: example.com answered 503.$/;
   expect(await stage.findings()).toMatchObject({
     exitCode: 1,
     findings: [{ code: "HeldBack", message: expect.stringMatching(stuck) }],

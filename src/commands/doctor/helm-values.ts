@@ -33,18 +33,18 @@ export async function readNeededValues(
     host !== undefined && host.product !== "GitHub" && valuesOfHost(host),
     workspaces.some((it) => it !== "fleet-default") && {
       values: { "secrets.namespaces": workspaces },
-      why: "A chat or a pager reads its Secret in the workspace of its GitRepos.",
+      why: "Chat and paging destinations read their Secrets from the workspace that contains the GitRepos.",
     },
     grants.length > 0 && {
       values: { repositoryPolicy: grants },
-      why: "These tenants report only with a grant. Check that each repository is really theirs.",
+      why: "These tenants need a grant to report to their repositories. Verify that each tenant owns the repository.",
     },
-    shards.length > 0 && { values: { shards }, why: "Each of Fleet's shards needs a shard of Signalman." },
+    shards.length > 0 && { values: { shards }, why: "Each Fleet shard requires a Signalman shard." },
     checkinIntervalMs !== null &&
       checkinIntervalMs !== limits.checkinIntervalDefaultMs &&
       isAllowedInterval(checkinIntervalMs) && {
         values: { "env.AGENT_CHECKIN_INTERVAL": formatDuration(checkinIntervalMs) },
-        why: "Fleet's agents check in this often.",
+        why: "This is the check-in interval of the Fleet agents.",
       },
   ];
   return needed.filter((it) => it !== false);

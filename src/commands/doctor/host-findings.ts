@@ -41,7 +41,7 @@ export function hostFindings(uses: readonly Use[], sources: Sources): readonly F
       return onOtherHost({ host, uses: otherHost.filter((it) => own.has(it.gitRepo)), isOnlyHost }, sources);
     }),
     ...(gitHub === forbidden && known.length < onHosts.length
-      ? [notChecked("Signalman's credentials for GitHub", "get its Secret")]
+      ? [notChecked("Signalman's GitHub credentials", "get its Secret")]
       : []),
   ];
 }
@@ -65,7 +65,7 @@ function withoutCredentials(uses: readonly Use[], { install, remedies }: Sources
   const env = site === undefined || site.hosts.has("github.com") ? [] : [`GHE_HOST=${new URL(site.webUrl).host}`];
   const setup = remedies.signalman(["setup", { "--organization": owner, "--namespace": install.namespace }], env);
   const message =
-    "Signalman has neither a GitHub App nor a token, so it writes nothing to GitHub. Make a GitHub App, and install it on your repositories.";
+    "Signalman has no GitHub App or token, so it cannot write to GitHub. Create a GitHub App and install it on your repositories.";
   if (secretName === "signalman-github-app" || install.release === "") return finding(uses, { message, commands: [setup] });
   const enable = remedies.upgrade(install, {
     message,
@@ -79,18 +79,18 @@ function onOtherHost(
   { install, remedies, survey }: Sources,
 ): Finding {
   const names = listNames(host.gitRepos.map(fullNameOf), 0);
-  const found = `No status or comment can be written to ${host.host}, which has ${counted(host.gitRepos.length, "GitRepo")}: ${names}.`;
+  const found = `Signalman cannot post statuses or comments to ${host.host}, which has ${counted(host.gitRepos.length, "GitRepo")}: ${names}.`;
   const isOfInstall = uses.every((it) => it.rule.account === null && it.rule.notification.kind === "ClusterNotification");
   if (isOnlyHost && isOfInstall && install !== null && install.release !== "" && host.url !== "") {
     if (host.values !== null) {
-      const message = `${found} It seems to be ${host.product}, so configure the chart for that.`;
+      const message = `${found} The host appears to be ${host.product}. Configure the chart for it.`;
       return finding(uses, remedies.upgrade(install, { message, values: host.values }));
     }
-    const message = `${found} ${unknownHostText(host)} For the first two, PRODUCT is gitea or gitlab.`;
+    const message = `${found} ${unknownHostText(host)} For Gitea or GitLab, set PRODUCT to gitea or gitlab in this command.`;
     const inputs = [{ "--set": { variable: "PRODUCT", suffix: `.apiUrl=${host.url}` } }];
     return finding(uses, remedies.upgrade(install, { message, inputs }));
   }
   const { message, commands } = muteRemedy(uses, { survey, remedies });
-  const remedy = "Give them destinations for that host (docs/guide/other-hosts.md), or suspend those that cannot reach it.";
+  const remedy = "Add destinations for that host (docs/guide/other-hosts.md), or suspend the destinations that cannot reach it.";
   return finding(uses, { message: `${found} ${remedy}${message}`, commands });
 }

@@ -53,7 +53,7 @@ test("a GitRepo that has an override gets no second one, and the finding names t
     "{ overrides: deployments, gitRepos: { names: [pay] }, timing: { notReadyDeadline: 40m } }",
   );
   expect((await followAdvice(stage)).map((it) => it.spec.gitRepos?.names)).toEqual([["mail"]]);
-  const message = expect.stringContaining("do that in Notification fleet-default/deployments-pay (for pay).");
+  const message = expect.stringContaining("make the change in Notification fleet-default/deployments-pay (for pay).");
   expect(await errorsOf(stage)).toMatchObject([{ code: "NotInstalled", message, commands: [] }]);
 });
 
@@ -72,7 +72,7 @@ test("a final destination gets no override, which could not change it", async ()
   addOnGitLab(stage, "pay");
   stage.notification("/deployments", { destinations: [{ ...(parse(status) as object), final: true }] });
   expect(await followAdvice(stage)).toEqual([]);
-  expect((await errorsOf(stage))[0]?.message).toContain("do that in ClusterNotification deployments (for pay).");
+  expect((await errorsOf(stage))[0]?.message).toContain("make the change in ClusterNotification deployments (for pay).");
 });
 
 const prod = "name: prod, match: { clusterSelector: { matchLabels: { env: prod } } }";
@@ -103,7 +103,7 @@ describe("a repository that has accepted no report", () => {
     addRejectedReports(stage);
     expect((await errorsOf(stage)).at(-1)).toMatchObject({
       code: "HeldBack",
-      message: expect.stringContaining("somebody else's"),
+      message: expect.stringContaining("If you do not own this repository"),
     });
     expect((await followAdvice(stage)).map((it) => it.spec)).toEqual([
       {

@@ -38,7 +38,8 @@ export function muteRemedy(uses: readonly Use[], { survey, remedies }: { survey:
     });
   });
   const edits = wanted.flatMap(({ gitRepo, toEdit }) => (toEdit === undefined ? [] : `${nameOf(toEdit)} (for ${gitRepo.name})`));
-  const message = edits.length === 0 ? "" : ` A new override would not apply to all, so do that in ${listNames(edits, 0)}.`;
+  const message =
+    edits.length === 0 ? "" : ` A new override would not apply to every GitRepo, so make the change in ${listNames(edits, 0)}.`;
   return { message, commands };
 }
 

@@ -61,7 +61,7 @@ export function notificationFindings({ survey, remedies, objects, mayRun, isComp
     const status = objectOf(object["status"]);
     const isCurrent = mayRun && numberOf(status["observedGeneration"]) === known.generation && "conditions" in status;
     if (!isCurrent && !isComplete)
-      return [notChecked(`${nameOf(identity)}, which has no current status`, "read all that it depends on")];
+      return [notChecked(`${nameOf(identity)}, which has no current status`, "read all the objects that it depends on")];
     const said = isCurrent ? saidIn(status) : judgedHere(known);
     return (
       said
@@ -84,9 +84,10 @@ function remedyFor(verb: Said["verb"], object: RawObject, remedies: Remedies): R
       message: "",
       commands: [remedies.kubectl(verb, kind.toLowerCase(), name, { "--namespace": namespace || undefined })],
     };
-  if (manager.isFromGit) return { message: " Fleet deploys it, so change its manifest or its Helm values in git.", commands: [] };
+  if (manager.isFromGit)
+    return { message: " It is deployed by Fleet, so change its manifest or its Helm values in git.", commands: [] };
   const command = remedies.helm("get", "values", manager.release, { "--namespace": manager.namespace || undefined });
-  return { message: " Helm manages it, so change the values of its release. This shows them:", commands: [command] };
+  return { message: " It is managed by Helm, so change the release values. To view them, run:", commands: [command] };
 }
 
 /** The keys of the Notifications whose conditions say that a git host denies access. An outage has another reason. */
@@ -119,5 +120,5 @@ const linesShownMax = 2;
 function firstLines(message: string): string {
   const lines = message.split("\n");
   const more = lines.length - linesShownMax;
-  return [...lines.slice(0, linesShownMax), ...(more > 0 ? [`It has ${more} more.`] : [])].join(" ");
+  return [...lines.slice(0, linesShownMax), ...(more > 0 ? [`(${more} more not shown.)`] : [])].join(" ");
 }

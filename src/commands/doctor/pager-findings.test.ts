@@ -21,7 +21,9 @@ describe("production that no pager covers", () => {
   ])("with %s", async (_, spec, apps) => {
     const stage = await withInstall(await start());
     stage.notification("fleet-default/pager", spec);
-    expect(/No pager covers .* in fleet-default: (.*?)\./.exec((await stage.doctor("-o", "wide")).stdout)?.[1]).toBe(apps);
+    expect(/Paging is not configured for .* in fleet-default: (.*?)\./.exec((await stage.doctor("-o", "wide")).stdout)?.[1]).toBe(
+      apps,
+    );
   });
 
   test("is none with the alerts for Alertmanager", async () => {

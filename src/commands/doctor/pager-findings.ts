@@ -27,7 +27,7 @@ export function pagerFindings(
     const uncovered = own.flatMap((it) => uncoveredApps(state, it).map((app) => ({ app, gitRepo: it.view.gitRepo })));
     if (uncovered[0] === undefined) return [];
     const apps = [...new Set(uncovered.map((it) => it.app))].sort();
-    const found = `No pager covers ${counted(apps.length, "app")} in production in ${namespace}: ${listNames(apps, 0)}.`;
+    const found = `Paging is not configured for ${counted(apps.length, "production app")} in ${namespace}: ${listNames(apps, 0)}.`;
     const warning = (remedy: string, command: ShellCommand): Finding => ({
       severity: "warning",
       code: "NoPager",
@@ -39,13 +39,16 @@ export function pagerFindings(
       state.notifications.known.has(keyOf({ kind: "Notification", namespace, name: "pagerduty" }));
     if (hasPager)
       return warning(
-        "This shows what the pager leaves out:",
+        "To see what the paging destination excludes, run:",
         remedies.signalman(["explain", fullNameOf(uncovered[0].gitRepo), { "--notifications": true }]),
       );
     const webhook = { preset: "pagerduty", auth: { body: { secretRef: { name: "pagerduty", key: "routingKey" } } } };
     const destinations = [{ name: "pagerduty", when: "production", webhook }];
     const create = remedies.createNotification({ name: "pagerduty", namespace }, { destinations });
-    return warning("Use Alertmanager (docs/guide/chat-and-paging.md), or for PagerDuty run this, and doctor again:", create);
+    return warning(
+      "Use Alertmanager (docs/guide/chat-and-paging.md). For PagerDuty, run this command and then run doctor again:",
+      create,
+    );
   });
 }
 

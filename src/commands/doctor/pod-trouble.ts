@@ -30,7 +30,8 @@ export function troubleOf({ metadata, status }: RawObject): PodTrouble | null {
   const unscheduled = listOf(conditions)
     .map(objectOf)
     .find((it) => it["reason"] === "Unschedulable");
-  if (unscheduled !== undefined) return { kind: "other", pod, text: `no node takes it: ${quoted(unscheduled["message"])}` };
+  if (unscheduled !== undefined)
+    return { kind: "other", pod, text: `the Pod cannot be scheduled: ${quoted(unscheduled["message"])}` };
   const { image, state, lastState, ready } =
     listOf(containerStatuses)
       .map(objectOf)
@@ -43,8 +44,8 @@ export function troubleOf({ metadata, status }: RawObject): PodTrouble | null {
   // It exits with 0 to load new keys.
   if (ready === true || !ended["exitCode"]) return null;
   if (ended["reason"] === "OOMKilled")
-    return { kind: "other", pod, text: "it ran out of memory. Raise resources.limits.memory." };
-  return { kind: "exit", pod, text: `it has exited: ${quoted(ended["message"] ?? ended["reason"])}` };
+    return { kind: "other", pod, text: "the container ran out of memory. Increase resources.limits.memory." };
+  return { kind: "exit", pod, text: `the container exited: ${quoted(ended["message"] ?? ended["reason"])}` };
 }
 
 /** The last line of a message from Kubernetes, as a sentence. For an exit, that is the last line of Signalman's own log. */
@@ -60,21 +61,21 @@ export function podRemedy(
   const namespace = { "--namespace": install.namespace };
   if (kind === "rejected")
     return {
-      message: "For a policy, set the chart's value for what it requires, such as podLabels or securityContext.",
+      message: "If a policy rejects it, set the Helm value that the policy requires, such as podLabels or securityContext.",
       commands: [],
     };
   if (kind !== "image") {
     const args =
       kind === "exit" ? ["logs", pod, namespace, { "--previous": true } as const] : ["describe", "pod", pod, namespace];
-    return { message: "This shows more:", commands: [remedies.kubectl(...args)] };
+    return { message: "For details, run:", commands: [remedies.kubectl(...args)] };
   }
   if (install.release === "") {
     const image = { prefix: "signalman=", variable: "IMAGE" };
     const command = remedies.kubectl("set", "image", `deployment/${shard.deployment}`, namespace, image);
-    return { message: "Push it, or put the right image into IMAGE and run:", commands: [command] };
+    return { message: "Push the image, or set IMAGE to the correct image and run:", commands: [command] };
   }
   return remedies.upgrade(install, {
-    message: "Push it, or correct image.repository (IMAGE) and image.tag (TAG).",
+    message: "Push the image, or correct image.repository (IMAGE) and image.tag (TAG).",
     inputs: [
       { "--set": { prefix: "image.repository=", variable: "IMAGE" } },
       { "--set-string": { prefix: "image.tag=", variable: "TAG" } },

@@ -38,7 +38,7 @@ describe("a Secret of Fleet's", () => {
       });
       stage.notification("fleet-default/hook", hookWith(name));
       arrange(stage, `fleet-default/${name}`);
-      const message = expect.stringContaining("holds the credentials of a GitRepo or HelmOp");
+      const message = expect.stringContaining("contains the credentials of a GitRepo or HelmOp");
       expect((await stage.findings()).findings.filter((it) => it.severity === "error")).toMatchObject([
         { message, commands: [] },
       ]);
@@ -81,8 +81,16 @@ describe("a fault of a Secret is blamed only on", () => {
 });
 
 test.each([
-  [{ annotations: helmAnnotations }, "Helm manages it, so change the values", ["helm get values notifier --namespace signalman"]],
-  [{ annotations: helmAnnotations, ...fromGit }, "Fleet deploys it, so change its manifest or its Helm values in git.", []],
+  [
+    { annotations: helmAnnotations },
+    "It is managed by Helm, so change the release values",
+    ["helm get values notifier --namespace signalman"],
+  ],
+  [
+    { annotations: helmAnnotations, ...fromGit },
+    "It is deployed by Fleet, so change its manifest or its Helm values in git.",
+    [],
+  ],
 ])("a Notification with %j is not edited by hand", async (metadata, message, commands) => {
   const stage = await withInstall(await start());
   stage.notification("/hook", "destinations: [{ name: a, histroy: {} }]");

@@ -59,7 +59,7 @@ export class Remedies {
       ...helmOptions({ recommended: "byApp", ...values }),
     );
     return {
-      message: `${message}, ${needsImage ? "put the repository of your image into IMAGE, and " : ""}run:`,
+      message: `${message}, ${needsImage ? "set IMAGE to your image repository and " : ""}run:`,
       commands: [command],
     };
   }
@@ -73,11 +73,11 @@ export class Remedies {
     const listed = Object.entries(values).map(([path, value]) => `${path}: ${JSON.stringify(value)}`);
     const change = `change ${install.isSubchart ? "the subchart's" : "its"} Helm values`;
     if (install.isFromGit) {
-      const remedy = listed.length > 0 ? `${change} in git (${listed.join(", ")})` : "do that through its GitRepo";
-      return { message: `${message} Fleet deploys Signalman, so ${remedy}.`, commands: [] };
+      const remedy = listed.length > 0 ? `${change} in git (${listed.join(", ")})` : "make the change through its GitRepo";
+      return { message: `${message} Signalman is deployed by Fleet, so ${remedy}.`, commands: [] };
     }
     if (install.isSubchart) {
-      const remedy = listed.length > 0 ? `${change} (${listed.join(", ")})` : "upgrade that with its own chart";
+      const remedy = listed.length > 0 ? `${change} (${listed.join(", ")})` : "upgrade that release with its own chart";
       return { message: `${message} Signalman is part of the release ${install.release}, so ${remedy}.`, commands: [] };
     }
     const options = { "--namespace": install.namespace, "--reset-then-reuse-values": true, "--wait": true } as const;

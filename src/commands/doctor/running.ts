@@ -83,7 +83,9 @@ export async function checkRunning(sources: Sources): Promise<Running> {
     return {
       state: "notChecked",
       namespace,
-      findings: [notChecked("Whether Signalman runs", "get its Lease, which the role signalman-lease-reader allows")],
+      findings: [
+        notChecked("Whether Signalman is running", "get its Lease. The role signalman-lease-reader grants this permission"),
+      ],
     };
   if (install !== null && install !== forbidden) {
     const ofShards = (
@@ -98,16 +100,18 @@ export async function checkRunning(sources: Sources): Promise<Running> {
   if (held !== undefined) return { state: "running", namespace: held.namespace, findings: [] };
   if (!hasNotifications && install === null) return { state: "notInstalled", namespace, findings: [] };
   const [last] = leases.toSorted((one, other) => other.renewedMs - one.renewedMs);
-  const stopped = `Signalman does not run${since(last, now)}`;
+  const stopped = `Signalman is not running${since(last, now)}`;
   const remedy =
-    install === forbidden ? { message: `${stopped}. Tell the cluster admin.`, commands: [] } : reinstall(stopped, sources);
+    install === forbidden
+      ? { message: `${stopped}. Contact your cluster administrator.`, commands: [] }
+      : reinstall(stopped, sources);
   return { state: "stopped", namespace: last?.namespace ?? null, findings: [notRunning(remedy)] };
 }
 
 /** The namespace is never that of a Lease, which a tenant can write. */
 function reinstall(stopped: string, { remedies, installNamespace, helmValues }: Sources): Remedy {
   const place = installNamespace === "" ? "the cluster" : `the namespace ${installNamespace}`;
-  const message = `${stopped}, and ${place} has no Deployment of it. To install it`;
+  const message = `${stopped}, and ${place} has no Signalman Deployment. To install it`;
   return remedies.install(message, installNamespace || defaultNamespace, valuesWithoutGrants(helmValues));
 }
 
@@ -127,7 +131,7 @@ async function shardFindings(
   const lease = leases.find((it) => it.namespace === namespace && it.name === leaseNameOf(shard.shard));
   const who = shard.shard === "" ? "Signalman" : `Signalman's shard ${shard.shard}`;
   const deployment = [`deployment/${shard.deployment}`, { "--namespace": namespace }];
-  const stopped = `${who} does not run${since(lease, now)}`;
+  const stopped = `${who} is not running${since(lease, now)}`;
   const scale = remedies.kubectl("scale", ...deployment, { "--replicas": "2" });
   if (shard.replicas === 0) return [notRunning({ message: `${stopped}: its Deployment is scaled to 0.`, commands: [scale] })];
   // For a moment of each update nobody holds the Lease, and a replica that is ready takes it.
@@ -138,10 +142,10 @@ async function shardFindings(
   if (!trouble)
     return isRunning
       ? []
-      : [notRunning({ message: `${stopped}. If it is not just starting, its log says why:`, commands: [logs] })];
+      : [notRunning({ message: `${stopped}. Unless it is still starting, check its logs:`, commands: [logs] })];
   const { message, commands } = podRemedy(trouble, { install, shard, remedies });
   if (!isRunning) return [notRunning({ message: `${stopped}: ${trouble.text} ${message}`, commands })];
-  const failing = `${who} still runs, but a Pod of it does not: ${trouble.text} ${message}`;
+  const failing = `${who} is running, but one of its Pods is failing: ${trouble.text} ${message}`;
   return [{ severity: "warning", code: "PodsFail", message: failing, commands }];
 }
 
@@ -151,14 +155,14 @@ async function rightsFindings(install: Install, remedies: Remedies): Promise<rea
   const lacked = needed.filter((_, index) => answers[index] === false).map(rightText);
   if (lacked.length === 0)
     return answers.includes(forbidden) ? [notChecked("Signalman's permissions", "read its roles and their bindings")] : [];
-  const message = `Signalman lacks permission to ${listNames(lacked, 0, 2)}. Apply its roles again.`;
+  const message = `Signalman does not have permission to ${listNames(lacked, 0, 2)}. Reapply its roles.`;
   const commands = [remedies.kubectl("auth", "reconcile", { "--filename": pathOf("deploy/signalman.yaml") })];
   const remedy = install.release === "" ? { message, commands } : remedies.upgrade(install, { message });
   return [{ severity: "error", code: "MissingPermission", ...remedy }];
 }
 
 function withoutCrds(install: Install, remedies: Remedies): Finding {
-  const message = "The cluster lacks Signalman's CRDs, and so has no Notification either. Install them again.";
+  const message = "Signalman's CRDs are missing, so the cluster has no Notifications. Reinstall the CRDs.";
   const commands = [remedies.kubectl("apply", { "--filename": pathOf("deploy/crds") })];
   const remedy = install.release === "" ? { message, commands } : remedies.upgrade(install, { message });
   return { severity: "error", code: "KindMissing", ...remedy };

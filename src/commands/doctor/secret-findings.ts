@@ -121,12 +121,12 @@ async function reachFindings(
   const beyond = wanted.filter((_, index) => answers[index] === false);
   if (beyond.length === 0)
     return answers.includes(forbidden)
-      ? [notChecked("Whether Signalman may read the Secrets", "read its roles and their bindings")]
+      ? [notChecked("Whether Signalman can read the Secrets", "read its roles and their bindings")]
       : [];
   // A namespace that does not exist has no Secret either, which another finding says.
   const namespaces = await filterExisting(reader, [...new Set(beyond.map((it) => it.namespace))]);
   if (namespaces.length === 0) return [];
-  const found = `Signalman may not read the Secret ${listNames([...new Set(beyond.map(placeOf))], 0)}`;
+  const found = `Signalman does not have permission to read the Secret ${listNames([...new Set(beyond.map(placeOf))], 0)}`;
   const role = "signalman-secrets";
   if (install.release === "") {
     const account = `${install.namespace}:${install.serviceAccount}`;
@@ -134,12 +134,12 @@ async function reachFindings(
       remedies.kubectl("create", "role", role, { "--namespace": it, "--verb": "get", "--resource": "secrets" }),
       remedies.kubectl("create", "rolebinding", role, { "--namespace": it, "--role": role, "--serviceaccount": account }),
     ]);
-    return [findingOf(beyond, found, { message: "Allow it:", commands })];
+    return [findingOf(beyond, found, { message: "To grant access, run:", commands })];
   }
   const keeps = ({ metadata, subjects }: RawObject) =>
     objectOf(metadata)["name"] === role && listOf(subjects).some((it) => objectOf(it)["namespace"] === install.namespace);
   const bindings = await reader.list(resources.roleBindings, { labelSelector: installSelector, keeps });
-  const message = `Add ${listNames(namespaces, 0)} to the chart's value secrets.namespaces.`;
+  const message = `Add ${listNames(namespaces, 0)} to the Helm value secrets.namespaces.`;
   // A list that lacks the namespaces which are allowed now would take them away.
   if (bindings === forbidden) return [findingOf(beyond, found, { message, commands: [] })];
   const all = [...new Set([...bindings.map((it) => rawNameOf(objectOf(it["metadata"])["namespace"])), ...namespaces])].sort();

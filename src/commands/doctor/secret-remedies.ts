@@ -27,7 +27,7 @@ export function secretRemedy(
     remedies.kubectl(...create, { "--dry-run=client": true, "--output": "yaml" }),
     remedies.kubectl("patch", "secret", name, { "--namespace": namespace, "--patch-file": "/dev/stdin" }),
   );
-  const put = `Put the value into ${listNames(
+  const put = `Store the value in ${listNames(
     keys.map((it) => variableFor(name, it)),
     0,
   )}, and run:`;
@@ -41,17 +41,17 @@ export function secretRemedy(
     case "noKey":
       return { found: `${subject} has no key ${quoted}`, remedy: put, commands: [patch] };
     case "unusable":
-      return { found: `${subject} has ${why ?? "a wrong value"}, under the key ${quoted}`, remedy: put, commands: [patch] };
+      return { found: `${subject} has ${why ?? "an invalid value"}, in the key ${quoted}`, remedy: put, commands: [patch] };
     case "unlabelled":
       return {
-        found: `${subject} lacks the label that offers it to Signalman`,
-        remedy: "If it is meant for that, run:",
+        found: `${subject} does not have the label that allows Signalman to use it`,
+        remedy: "If Signalman should use it, run:",
         commands: [label],
       };
     default:
       return {
-        found: `${subject} holds ${fault === "fleetCredential" ? "the credentials of a GitRepo or HelmOp" : "a cluster's own credentials or values"}`,
-        remedy: "Name a Secret that was made for this destination.",
+        found: `${subject} contains ${fault === "fleetCredential" ? "the credentials of a GitRepo or HelmOp" : "the credentials or values of a cluster"}`,
+        remedy: "Use a dedicated Secret for this destination.",
         commands: [],
       };
   }

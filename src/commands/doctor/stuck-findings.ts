@@ -49,18 +49,18 @@ export function stuckFindings(uses: readonly Use[], sources: Sources): readonly 
     const subjects = listNames([...new Set(own.map((it) => subjectOf(it.identity)))], 0);
     const destinations = listNames([...new Set(own.map((it) => `"${it.identity.destination}"`))], 0);
     const message =
-      `Stuck for ${duration(now - sinceMs)}: ${counted(own.length, "report")} of ${nameOf(identity.notification)} ` +
-      `to ${destinations}, about ${subjects}. The cause: ${withoutSecrets(reason).replace(/\.$/, "")}.`;
+      `Stuck for ${duration(now - sinceMs)}: ${counted(own.length, "message")} from ${nameOf(identity.notification)} ` +
+      `to ${destinations}, about ${subjects}. Cause: ${withoutSecrets(reason).replace(/\.$/, "")}.`;
     const commands = [sources.remedies.kubectl("get", "deliveries", { "--namespace": identity.gitRepoNamespace })];
     const finding = { severity: "error", code: "HeldBack", message, commands, explains: [keyOf(identity.notification)] } as const;
     const toMute = usesByRepo.get(foreignRepo)?.filter((it) => keyOf(it.rule.notification) === keyOf(identity.notification));
     if (toMute === undefined || toMute.length === 0) return finding;
     const mute = muteRemedy(toMute, sources);
-    const remedy = `Only for somebody else's repository: suspend all its statuses and comments.${mute.message}`;
+    const remedy = `If you do not own this repository, suspend all its statuses and comments.${mute.message}`;
     return { ...finding, message: `${message} ${remedy}`, commands: mute.commands };
   });
 }
 
 function subjectOf({ gitRepoNamespace, gitRepoName }: StreamState["identity"]): string {
-  return gitRepoName === "" ? `the clusters of ${gitRepoNamespace}` : `${gitRepoNamespace}/${gitRepoName}`;
+  return gitRepoName === "" ? `the clusters in ${gitRepoNamespace}` : `${gitRepoNamespace}/${gitRepoName}`;
 }

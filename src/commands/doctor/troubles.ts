@@ -15,7 +15,7 @@ export const troubleWords = {
   error: "has an error",
   notReady: "is not ready",
   unreadable: "Fleet cannot read its repository",
-  reduced: "lacks Pods",
+  reduced: "has unavailable Pods",
   edited: "differs from git",
   updating: "is not up to date",
 } as const;

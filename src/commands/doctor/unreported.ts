@@ -38,7 +38,7 @@ export function unreportedFindings(sources: Sources): readonly Finding[] {
     ...(annotated ? [mutedByAnnotation(annotated, remedies)] : []),
     ...(unselected && first
       ? [
-          unreported(`${listed(unselected)}. No Notification sends anything for that. This says why:`, [
+          unreported(`${listed(unselected)}. No Notification has an active destination that applies. For details, run:`, [
             remedies.signalman(["explain", fullNameOf(first), { "--notifications": true }]),
           ]),
         ]
@@ -55,7 +55,7 @@ function reasonOf({ notifications }: CoreState, gitRepo: GitRepoRecord): "report
 }
 
 function listed(gitRepos: readonly GitRepoRecord[]): string {
-  return `Nothing reports ${listNames(gitRepos.map(fullNameOf), 0)}`;
+  return `No notifications are sent for ${listNames(gitRepos.map(fullNameOf), 0)}`;
 }
 
 function unreported(message: string, commands: Finding["commands"]): Finding {
@@ -63,7 +63,7 @@ function unreported(message: string, commands: Finding["commands"]): Finding {
 }
 
 function noNotification({ install, remedies, helmValues }: Sources): Finding {
-  const message = "There is no Notification, so nothing is reported. Create one for statuses and comments.";
+  const message = "There are no Notifications, so nothing is reported. Create one for statuses and comments.";
   // No Notification can depend on the chart's old defaults, so this is the time to leave them.
   const secrets = helmValues.find((it) => "secrets.namespaces" in it.values);
   const recommended = install?.settings.requireSecretLabel ? {} : { recommended: "byApp", ...secrets?.values };
@@ -89,7 +89,7 @@ function withoutShard(
   if (install.release === "") return error(`${found} Add one with SIGNALMAN_SHARD_ID.`);
   const limit = lacked.every(isShardName) ? "" : ' The chart accepts only names of up to 40 lowercase letters, digits and "-".';
   if (!lacked.some(isShardName)) return error(found + limit);
-  return { ...error(found), ...remedies.upgrade(install, { message: `${found}${limit} Add it.`, values: { shards } }) };
+  return { ...error(found), ...remedies.upgrade(install, { message: `${found}${limit} Add the shard.`, values: { shards } }) };
 }
 
 function withoutGrant(
@@ -99,8 +99,8 @@ function withoutGrant(
   const grants = [...new Set([...install.settings.repositoryPolicy, ...grantsFor(gitRepos)].map(grantText))];
   const refused = gitRepos.flatMap((it) => survey.state.notifications.resolution.rulesOf(it).problems);
   const message =
-    `${counted(gitRepos.length, "GitRepo")} may not write to the repository, for lack of a grant: ${listNames(gitRepos.map(fullNameOf), 0)}. ` +
-    "If each repository really belongs to that namespace, add the grants.";
+    `${counted(gitRepos.length, "GitRepo")} cannot write to the repository without a grant: ${listNames(gitRepos.map(fullNameOf), 0)}. ` +
+    "Verify that each repository belongs to that namespace, then add the grants.";
   return {
     severity: "error",
     code: "RepositoryNotAllowed",
@@ -118,5 +118,8 @@ function mutedByAnnotation(gitRepos: readonly GitRepoRecord[], remedies: Remedie
     const objects = own.map(({ name }) => `${sourceKindOf(name).toLowerCase()}/${objectNameOf(name)}`);
     return remedies.kubectl("annotate", ...objects, { "--namespace": namespace }, "signalman.dev/suspend-");
   });
-  return unreported(`${listed(gitRepos)}, because of the annotation signalman.dev/suspend. To end that, run:`, commands);
+  return unreported(
+    `${listed(gitRepos)}, because of the annotation signalman.dev/suspend. To resume notifications, run:`,
+    commands,
+  );
 }

@@ -34,7 +34,7 @@ export async function readVersions(reader: UserReader): Promise<Versions> {
   const kubernetes = { version: version || null, isSupported: version === "" ? null : complaint === "" };
   const ofKubernetes: readonly Finding[] = complaint === "" ? [] : [unsupported("error", complaint)];
   if (config === forbidden || config === null) {
-    const unread = notChecked("Fleet's version and check-in interval", `get the ConfigMap ${fleetConfig.name} of Fleet`);
+    const unread = notChecked("Fleet's version and check-in interval", `get Fleet's ConfigMap ${fleetConfig.name}`);
     const fleet = { version: null, isSupported: null, checkinIntervalMs: null };
     return { kubernetes, fleet, fleetNamespace: "", findings: [...ofKubernetes, ...(config === null ? [] : [unread])] };
   }
@@ -51,8 +51,8 @@ export async function readVersions(reader: UserReader): Promise<Versions> {
 function fleetFindings(version: string, minor: number): readonly Finding[] {
   const { oldest, newest } = fleetMinors;
   const range = `Signalman supports Fleet 0.${oldest} to 0.${newest}`;
-  if (minor < oldest) return [unsupported("error", `Fleet ${version} is too old: ${range}. Update Fleet.`)];
-  return minor > newest ? [unsupported("warning", `Fleet ${version} is newer than this Signalman knows: ${range}.`)] : [];
+  if (minor < oldest) return [unsupported("error", `Fleet ${version} is too old: ${range}. Upgrade Fleet.`)];
+  return minor > newest ? [unsupported("warning", `Fleet ${version} is newer than the supported versions: ${range}.`)] : [];
 }
 
 function unsupported(severity: Finding["severity"], message: string): Finding {

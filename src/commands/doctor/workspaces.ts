@@ -65,13 +65,13 @@ function stageAndWhy(state: CoreState, cluster: ClusterRecord): StageAndWhy {
   const own = stages.of(cluster);
   const { name: stage, isProduction } = stageOfCluster(state, cluster);
   const clue = stages.clueOf(cluster);
-  if (clue === null) return { stage, isProduction, why: "nothing names a stage" };
-  return { stage, isProduction, why: own.isProduction === undefined ? `${clueText(clue)} is no known stage` : clueText(clue) };
+  if (clue === null) return { stage, isProduction, why: "no stage is set" };
+  return { stage, isProduction, why: own.isProduction === undefined ? `${clueText(clue)} is not a known stage` : clueText(clue) };
 }
 
 function clueText(clue: StageClue): string {
   if (clue.kind === "label") return `label ${clue.key}=${clue.text}`;
-  return clue.kind === "target" ? `target ${clue.text}` : "its name";
+  return clue.kind === "target" ? `target ${clue.text}` : "cluster name";
 }
 
 function appsApartIn(state: CoreState, { view, placed }: JudgedGitRepo): Workspace["appsApart"] {
@@ -106,8 +106,8 @@ export function productionByDefault({ state, gitRepos, isShown }: Survey, remedi
     const which = own.length > first.length ? `the first ${first.length}` : own.length === 1 ? "it" : "them";
     const names = own.map((it) => it.displayName);
     const message =
-      `Nothing names a known stage for ${counted(own.length, "cluster")} of ${namespace}: ${listNames(names, 0)}. ` +
-      `That counts as production, and pages. Label ${which}, with dev or staging in place of prod where that is true:`;
+      `No known stage is set for ${counted(own.length, "cluster")} in ${namespace}: ${listNames(names, 0)}. ` +
+      `Such clusters are considered production, so their failures can page. Label ${which}, replacing prod with dev or staging where appropriate:`;
     return {
       severity: "warning",
       code: "ProductionByDefault",

@@ -26,7 +26,7 @@ export function chooseTrials(all: readonly Trial[], settings: Settings): readonl
   }
   // One command must not post a message for each of a hundred apps.
   const apps = distinct(trials.map(appOf));
-  return apps.length > 1 ? `the GitRepo has several apps. Name one with --app: ${apps.join(", ")}.` : trials;
+  return apps.length > 1 ? `the GitRepo has several apps. Select one with --app: ${apps.join(", ")}.` : trials;
 }
 
 function distinct(names: readonly string[]): readonly string[] {
@@ -35,6 +35,6 @@ function distinct(names: readonly string[]): readonly string[] {
 
 function notThere({ what, name, names }: { what: string; name: string; names: readonly string[] }): string {
   const meant = nearest(name, names);
-  const remedy = meant === null ? `There are: ${names.join(", ") || "none"}.` : `Did you mean ${meant}?`;
-  return `there is no ${what} ${JSON.stringify(name)}. ${remedy}`;
+  const remedy = meant === null ? `Available: ${names.join(", ") || "none"}.` : `Did you mean ${meant}?`;
+  return `unknown ${what} ${JSON.stringify(name)}. ${remedy}`;
 }

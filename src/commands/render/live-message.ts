@@ -62,7 +62,7 @@ async function sayingOf(
   const head = rollout.key.commit;
   const first = contentWithoutHost(event, head, stream);
   const repository = parseRepository(repo);
-  if (repository === null) return { content: first, unknown: "the GitRepo's URL does not name a repository" };
+  if (repository === null) return { content: first, unknown: "the GitRepo's URL does not identify a repository" };
   if (host === null) return { content: first, unknown: `namespace ${rollout.gitRepo.namespace} has no grant for the repository` };
   const base = stream === null || stream.deployedCommit === head ? "" : stream.deployedCommit;
   const accounts = rule.account === null ? [] : [rule.account];
@@ -76,7 +76,7 @@ async function sayingOf(
       ...(relation?.kind === "relation" && { relation: relation.relation }),
       ...(found.kind === "pullRequests" && { pullRequests: pullRequestsIn(found.landings), commitText: found.headText ?? null }),
     },
-    unknown: found.kind === "pullRequests" ? "" : "reason" in found ? found.reason : "the git host does not know the commit",
+    unknown: found.kind === "pullRequests" ? "" : "reason" in found ? found.reason : "the commit was not found on the git host",
   };
 }
 

@@ -53,7 +53,11 @@ export async function liveTrials(
   });
   const { rules, problems } = resolution.rulesOf(gitRepo);
   const remarks = new Set<string>();
-  if (rules.length === 0)
+  if (problems.some((it) => it.problem.code === "RepositoryNotAllowed"))
+    remarks.add(
+      "this command uses only the grants that you pass. To allow the repository here, add --repository-policy as shown above",
+    );
+  else if (rules.length === 0)
     remarks.add(
       `none of these Notifications selects ${namespace}/${name}. A Notification selects GitRepos in its own namespace that match spec.gitRepos`,
     );
@@ -74,7 +78,7 @@ export async function liveTrials(
     }
     const key = streamKeyOf(rule, { event, gitRepo });
     const single = await liveMessage({ rule, rollout, event, stream: cluster.stream(key), host, now }, signal);
-    if (single.unknown !== "") remarks.add(`history and pull requests are left out: ${single.unknown}`);
+    if (single.unknown !== "") remarks.add(`history and pull requests are omitted: ${single.unknown}`);
     if (isGrouping(rule))
       remarks.add(`destination "${rule.destination}" covers all GitRepos of the repository, but only this GitRepo is shown`);
     const message = isGrouping(rule) ? asGroup(single.message) : single.message;
@@ -84,7 +88,7 @@ export async function liveTrials(
     remarks.add(
       trials.length === 0
         ? `${namespace}/${name} has no app on any cluster`
-        : "the GitRepo, the app and its stage are real; the rest is a sample",
+        : "the GitRepo, the app and its stage are real; the rest is sample data",
     );
   const installation = new Installation(await clusterUid(client, signal));
   for (const delivery of cluster.deliveries) installation.learnFrom(delivery);
@@ -102,10 +106,10 @@ function unfitness({ gitRepo, target, phase, clusters }: Rollout, { event, rule 
   if (wanted === null) return "";
   if (target !== "" && clusters.total === 0) return `${namespace}/${name} has no clusters in this target`;
   const explain = shellCommand(["signalman", "explain", `${namespace}/${name}`]);
-  const hint = phase === "deploying" ? `; "${explain}" says what it waits for` : "";
+  const hint = phase === "deploying" ? `; "${explain}" shows what it is waiting for` : "";
   return wanted === phase ? "" : `${namespace}/${name} is ${shown[phase]}, so ${event} does not apply${hint}`;
 }
 
 function mutedText({ namespace, name, suspended }: Rollout["gitRepo"], { isFinal }: Rule): string {
-  return suspended && !isFinal ? `the annotation signalman.dev/suspend of ${namespace}/${name} mutes it` : "";
+  return suspended && !isFinal ? `it is muted by the annotation signalman.dev/suspend on ${namespace}/${name}` : "";
 }

@@ -23,7 +23,7 @@ export async function inSteps(trial: Trial, perform: (step: Trial) => Promise<Ou
 
 /** The failure that comes before a recovery, which begins nothing itself. */
 function asFailure({ endsFailure: _endsFailure, ...message }: Message): Message {
-  const failure = { kind: "job", message: "This is only a trial.", clusters: [] } as const;
+  const failure = { kind: "job", message: "This is only a test.", clusters: [] } as const;
   const event = message.appNews === undefined ? "GitRepoFailed" : "AppFailed";
   return { ...message, event, rolledBackTo: "", rollout: { ...message.rollout, phase: "failed", failure } };
 }

@@ -61,7 +61,7 @@ export function silenceOf({ rule, message, unfit }: Trial): string {
   if (rule.suspended) return "it is suspended";
   if (!rule.events.has(message.event)) return `it does not subscribe to ${message.event}, only to ${[...rule.events].join(", ")}`;
   if (unfit !== "") return unfit;
-  if (rule.target !== "" && ofWholeGitRepo.has(message.event)) return "events about the whole GitRepo are not sent per target";
+  if (rule.target !== "" && ofWholeGitRepo.has(message.event)) return "events about the entire GitRepo are not sent per target";
   const answer = filterAnswer({ rule, message });
   if (answer.kind === "error") return `"when" cannot be evaluated: ${answer.error}`;
   return answer.kind === "no" ? `"when" is false for ${subjectOf(message)}` : "";

@@ -43,14 +43,14 @@ export function withTrials(subcommand: Subcommand, use: (call: TrialCall) => Pro
   const perform = async (call: Call) => {
     const { settings, operands, say, misuse } = call;
     const { event } = settings;
-    if (operands.length === 0) return misuse("name at least one file, folder, or - for the standard input.");
+    if (operands.length === 0) return misuse("specify at least one file or folder, or - for standard input.");
     const conflict = event === "" ? "" : conflictOf(event, settings);
     if (conflict !== "") return misuse(conflict);
     const written = await readNotifications(operands, call);
     if (typeof written === "number") return written;
     const valid = written.notifications.map(validOf).filter((it) => it !== null);
     const notifications = valid.map((it) => withNamespace(it, settings.shownNamespace));
-    if (event === "") return misuse(`--event is missing. Write --event ${firstEventOf(notifications)}, for instance.`);
+    if (event === "") return misuse(`--event is required. For example, use --event ${firstEventOf(notifications)}.`);
     for (const { message, code } of doubtsAmong(notifications)) say(`${oneLine(message)} [${code}]`);
     const made = await trialsOf(notifications, event, call);
     const { trials, remarks, clusterUid } = made;
@@ -87,7 +87,10 @@ function doubtsAmong(valid: readonly Notification[]): readonly Problem[] {
 function problemsOf({ notifications: valid, problems }: Trials): readonly Problem[] {
   const strays = valid.flatMap((it) => unknownDefault(it, { valid, invalid: [] }));
   return [
-    ...strays.map((it) => ({ ...it, message: `An override needs the file of what it overrides. In these files: ${it.message}` })),
+    ...strays.map((it) => ({
+      ...it,
+      message: `An override requires the file of the Notification that it overrides. In these files: ${it.message}`,
+    })),
     ...problems.filter((it) => !it.isWarning).map((it) => it.problem),
   ];
 }
@@ -97,9 +100,9 @@ function conflictOf(event: EventType, settings: Settings): string {
   const { gitRepo, triedApp, triedAppNamespace, triedAppLabels } = settings;
   const describesApp = triedAppNamespace !== "" || triedAppLabels.length > 0;
   if (!isAppEvent(event) && (describesApp || triedApp !== ""))
-    return `${event} is not about an app. Omit the flags that begin with --app, or choose an event such as AppFailed.`;
+    return `${event} is not an app event. Omit the flags that start with --app, or choose an event such as AppFailed.`;
   if (gitRepo === null) return "";
-  if (describesApp) return "an app of --gitrepo has its own namespace and labels. Omit --app-namespace and --app-label.";
+  if (describesApp) return "with --gitrepo, the app's real namespace and labels are used. Omit --app-namespace and --app-label.";
   if (isLiveEvent(event) || isAppEvent(event)) return namespaceConflict(gitRepo, settings);
   return `${event} cannot be built from a GitRepo's current state. Omit --gitrepo to use a sample, or choose an app event or one of ${liveEvents.join(", ")}.`;
 }
@@ -121,7 +124,7 @@ function linked(trial: Trial, boardUrl: string): Trial {
 function unlessGate(trial: Trial): Trial {
   return healthyForMsOf(trial.rule) === 0
     ? trial
-    : { ...trial, unfit: "it is a gate, which follows healthy time and not events" };
+    : { ...trial, unfit: "it is a gate, which depends on soak time instead of events" };
 }
 
 async function trialsOf(notifications: readonly Notification[], event: EventType, call: Call): Promise<Trials> {

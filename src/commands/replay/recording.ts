@@ -43,7 +43,7 @@ export async function readRecording(file: string): Promise<Recording> {
   const first = meta.safeParse(lines[0]?.value["meta"]);
   if (!first.success)
     throw new Error(
-      `${file}:${lines[0]?.number ?? 1}: not a recording: the first line must be {"meta": {…}}. Make one with "signalman record".`,
+      `${file}:${lines[0]?.number ?? 1}: not a recording: the first line must be {"meta": {…}}. Create one with "signalman record".`,
     );
   const changes = lines.map(({ value }): Partial<RecordedChange> => value).filter(isChange);
   const startedMs = Date.parse(first.data.started ?? "");
@@ -57,7 +57,7 @@ export async function readCommits(file: string): Promise<readonly RecordedCommit
     if (parsed.success) return parsed.data;
     const field = parsed.error.issues[0]?.path.findLast((it) => typeof it === "string") ?? "sha";
     throw new Error(
-      `${file}:${number}: not a commit: "${field}" is missing or wrong. Expected {"sha": "…", "parents": ["…"], "message": "…", "pullRequest": 12}, or with "pullRequest": {"number": 12, "description": "…", "files": ["…"]}`,
+      `${file}:${number}: not a commit: "${field}" is missing or invalid. Expected {"sha": "…", "parents": ["…"], "message": "…", "pullRequest": 12}, or with "pullRequest": {"number": 12, "description": "…", "files": ["…"]}`,
     );
   });
 }

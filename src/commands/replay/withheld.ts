@@ -26,10 +26,10 @@ export function withheldBy(effect: Extract<CoreEffect, { kind: "note" | "report"
 function unsent({ rule, message }: { rule: Rule; message: Message }, why: string): string {
   const { event, gitRepo, cluster } = message;
   const { namespace, name } = gitRepo.name === "" && cluster !== undefined ? cluster : gitRepo;
-  return `${titleOf({ rule })} does not send ${event} of ${namespace}/${name}: ${why}`;
+  return `${titleOf({ rule })} does not send ${event} for ${namespace}/${name}: ${why}`;
 }
 
-/** One remark for each Notification that selects no GitRepo of the recording. `notifications` are valid raw objects. */
+/** One remark for each Notification that selects no GitRepo in the recording. `notifications` are valid raw objects. */
 export function unselecting(notifications: readonly unknown[], recording: Recording): readonly string[] {
   const records = recording.changes.map(({ object }) => project(object)).filter((it) => it?.kind === "GitRepo");
   const names = [...new Set(records.map(({ namespace, name }) => `${namespace}/${name}`))].sort();
@@ -41,7 +41,7 @@ export function unselecting(notifications: readonly unknown[], recording: Record
     const hint = isHelmOpThere && spec.helmOps === undefined ? '. To select HelmOps, add "helmOps: {}" to its spec' : "";
     const where = `GitRepos ${identity.kind === "Notification" ? "in its own namespace " : ""}that match spec.gitRepos`;
     return [
-      `${nameOf(identity)} selects no GitRepo of the recording: it selects ${where}, and the recording has ${listNames(names, 0) || "none"}${hint}`,
+      `${nameOf(identity)} selects no GitRepo in the recording: it selects ${where}, and the recording has ${listNames(names, 0) || "none"}${hint}`,
     ];
   });
 }

@@ -11,7 +11,7 @@ test.each<[string, Partial<Settings>, boolean, RegExp]>([
     "an App without a webhook secret",
     { ...app, webhookSecret: "" },
     false,
-    /^The endpoint for GitHub's webhooks is off.*WEBHOOK_SECRET/,
+    /^The GitHub webhook endpoint is disabled.*WEBHOOK_SECRET/,
   ],
   ["an App that wants none", { ...app, webhookSecret: "", app: false }, false, /^$/],
   ["a token", { gitHubToken: "t" }, false, /^$/],

@@ -17,6 +17,6 @@ export function gitHubAccess(settings: Settings): GitHubAccess {
 }
 
 const noAccount =
-  'Nothing is written to GitHub: there is neither a GitHub App nor a token. "signalman setup" registers a GitHub App and stores its keys in the Secret signalman-github-app.';
+  'Nothing is written to GitHub: no GitHub App or token is configured. "signalman setup" registers a GitHub App and stores its keys in the Secret signalman-github-app.';
 const noHooks =
-  "The endpoint for GitHub's webhooks is off because WEBHOOK_SECRET is not set. Reports are only slower. If the GitHub App sends webhooks, set it to their secret.";
+  "The GitHub webhook endpoint is disabled because WEBHOOK_SECRET is not set. Notifications still work, but can be slower. If the GitHub App sends webhooks, set WEBHOOK_SECRET to its webhook secret.";

@@ -27,7 +27,7 @@ async function errorsIn(namespace: string, isCredential = false): Promise<readon
 
 test("a tenant cannot tell a Secret that it may not use from one that does not exist", async () => {
   const [absent, unlabelled, reserved, offered] = await errorsIn("team-a");
-  expect(absent).toContain("does not exist, or is not offered to Signalman");
+  expect(absent).toContain("does not exist, or is not labeled for use by Signalman");
   expect([unlabelled, reserved]).toEqual([absent, absent]);
   expect(offered).toContain('has no key "url"');
 });
@@ -38,7 +38,7 @@ test.each(["fleet-default", "signalman"])("in %s, each fault has its own words",
 
 test.each(["fleet-default", "team-a"])("in %s, the error never advises labelling a GitRepo's credentials", async (namespace) => {
   const [absent, unlabelled, reserved] = await errorsIn(namespace, true);
-  expect(unlabelled).toContain("holds the credentials of a GitRepo or HelmOp");
+  expect(unlabelled).toContain("contains the credentials of a GitRepo or HelmOp");
   expect(unlabelled).not.toContain("kubectl");
   expect([absent, reserved]).toEqual([unlabelled, unlabelled]);
 });

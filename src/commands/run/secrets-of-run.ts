@@ -26,15 +26,15 @@ export function secretsOfRun(
       if (hasStatus(error, 403)) throw new SecretMissingError(reference, outOfReach(namespace));
       if (!(error instanceof SecretMissingError) || !revealing.has(error.finding.fault)) throw error;
       if (isFleetCredential(reference)) {
-        const text = "holds the credentials of a GitRepo or HelmOp. Name a Secret that was made for this destination";
+        const text = "contains the credentials of a GitRepo or HelmOp. Use a dedicated Secret for this destination";
         throw new SecretMissingError(reference, { fault: "reserved", text });
       }
       if (isPlatformNamespace(namespace) || namespace === ownNamespace) throw error;
       const offer = shellCommand(["kubectl", ...offerArguments(reference)]);
-      const remedy = `Make one for this destination, with the key "${key}". Then run: ${offer}`;
+      const remedy = `Create a Secret for this destination with the key "${key}". Then run: ${offer}`;
       throw new SecretMissingError(reference, {
         fault: "absent",
-        text: `does not exist, or is not offered to Signalman. ${remedy}`,
+        text: `does not exist, or is not labeled for use by Signalman. ${remedy}`,
       });
     }
   };

@@ -82,7 +82,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
           if (!isStopping) log.warn("lost the lease; this replica stops sending");
         });
       },
-      onProblem: (problem) => log.warn(problem, "a problem with the lease"),
+      onProblem: (problem) => log.warn(problem, "a lease operation failed"),
     });
     lease = elected;
     followLease(elected, options, signal);

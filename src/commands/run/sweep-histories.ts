@@ -40,7 +40,7 @@ export async function sweepHistories({ store, state, clock, log }: SweepOptions,
     } catch (error) {
       // Without the CRD or the right, there is nothing to sweep. A Notification that wants a history says what is missing.
       if (signal.aborted || (error instanceof KubernetesError && (error.status === 403 || error.status === 404))) continue;
-      log.warn({ error }, "the histories could not be swept; trying again");
+      log.warn({ error }, "rollout history cleanup failed; retrying");
       swept.dueMs = 0;
     }
   }

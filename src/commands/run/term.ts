@@ -161,10 +161,10 @@ export class Term {
       try {
         const documents = await this.#store.load(this.#held);
         this.engine.feed({ kind: "loaded", documents });
-        log.info({ deliveries: documents.length }, "took the lease and loaded the stored Deliveries");
+        log.info({ deliveries: documents.length }, "acquired the lease and loaded the stored Deliveries");
         break;
       } catch (error) {
-        log.error({ error }, "the Deliveries cannot be read; trying again");
+        log.error({ error }, "the Deliveries cannot be read; retrying");
         const bounds = { minMs: limits.saveRetryMinMs, maxMs: limits.saveRetryMaxMs };
         await pause({ clock, ms: backoffMs(failures, this.#options.identity, bounds), signal: this.#held });
       }
@@ -202,7 +202,7 @@ export class Term {
       wantedMs: () => this.#state.watched.wakes.soonestMs,
       onSpan: (span) => this.engine.feed({ kind: "watched", span }),
     });
-    log.info("the caches are filled; reporting starts now");
+    log.info("the caches are synced; reporting starts now");
     await sweepHistories({ store: this.#histories, state: this.#state, clock, log }, this.#held);
   }
 

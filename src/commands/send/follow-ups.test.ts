@@ -43,10 +43,10 @@ test("send opens an issue for a recovery, and closes it with the number from the
   expect(await sent()).toMatchObject({
     exitCode: 0,
     lines:
-      "### · POST /issues · # answered 201 · ###, follow-up · PATCH /issues/7 · # answered 204 · ###, follow-up · POST /issues/7/comments · # answered 204",
+      "### · POST /issues · # response: 201 · ###, follow-up · PATCH /issues/7 · # response: 204 · ###, follow-up · POST /issues/7/comments · # response: 204",
   });
   expect(receiver.requests.map((it) => `${it.path} ${it.body.replaceAll(/\s+/g, " ")}`)).toEqual([
-    expect.stringMatching(/^\/issues .*only a trial/),
+    expect.stringMatching(/^\/issues .*only a test/),
     '/issues/7 { "state": "closed" } ',
     expect.stringMatching(/^\/issues\/7\/comments .*stopped failing/),
   ]);

@@ -26,7 +26,7 @@ export interface SentTrial {
   readonly outcome: Outcome;
 }
 
-const onlyRunWrites = 'only run writes a history, so that it holds no trial; "signalman render" shows the write';
+const onlyRunWrites = 'test messages are not recorded in the history; use "signalman render" to preview the entry';
 
 /**
  * Sends a trial once. It is rendered first, and not sent if that fails. Webhooks are shown as rendered, because the renderer
@@ -83,12 +83,13 @@ function unreadSecret({ namespace, name }: SecretReference, error: unknown): Out
   if (error instanceof SecretMissingError)
     return { kind: "park", code: "SecretMissing", reason: `Secret ${namespace}/${name} ${error.finding.text}.` };
   if (!(error instanceof KubernetesError) || error.reason === "Aborted") return undefined;
-  const reason = `Secret ${namespace}/${name} could not be read: ${whyUnread(error)} "signalman render" needs no Secret.`;
+  const reason = `Secret ${namespace}/${name} could not be read: ${whyUnread(error)} "signalman render" works without Secrets.`;
   return { kind: "park", code: "SecretMissing", reason };
 }
 
 function whyUnread({ status, reason }: KubernetesError): string {
-  if (status === 401 || status === 403) return `the cluster refused your kubeconfig's user (${status}). Use one who may get it.`;
+  if (status === 401 || status === 403)
+    return `the cluster denied access (${status}). Use a kubeconfig with permission to get the Secret.`;
   const found = reason === "NoCredentials" ? "there is no usable kubeconfig" : "the cluster cannot be reached";
-  return `${found}. Point --kubeconfig or KUBECONFIG at the cluster that has it.`;
+  return `${found}. Point --kubeconfig or KUBECONFIG at the cluster that contains the Secret.`;
 }

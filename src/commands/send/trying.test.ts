@@ -71,7 +71,7 @@ describe("a refusal", () => {
     expect([exitCode, stderr.split("was not delivered: ")[1]]).toMatchInlineSnapshot(`
       [
         1,
-        "Secret fleet-default/pagerduty could not be read: there is no usable kubeconfig. Point --kubeconfig or KUBECONFIG at the cluster that has it. "signalman render" needs no Secret. [SecretMissing]
+        "Secret fleet-default/pagerduty could not be read: there is no usable kubeconfig. Point --kubeconfig or KUBECONFIG at the cluster that contains the Secret. "signalman render" works without Secrets. [SecretMissing]
       ",
       ]
     `);
@@ -113,7 +113,7 @@ describe("a team's filter", () => {
   test("that stops everything is said plainly", async () => {
     expect((await tried({ when })).stderr).toMatchInlineSnapshot(`
       "signalman send: Notification fleet-default/n, destination "d" sends nothing: "when" is false for app.name "web", app.namespace "shop", app.labels {"team":"shop"}, stage ""
-      signalman send: nothing was sent, because "when" stops every message. The receiver was not tried. Change the sample with --app, --app-namespace, --app-label and --stage, or use --gitrepo.
+      signalman send: nothing was sent, because "when" filters out every message. The receiver was not tested. Change the sample with --app, --app-namespace, --app-label and --stage, or use --gitrepo.
       "
     `);
     expect(stage.receiver.requests).toEqual([]);
@@ -129,9 +129,9 @@ describe("a team's filter", () => {
   });
 
   test.each([
-    [["--event=GitRepoReady", "--app=pay"], "GitRepoReady is not about an app"],
-    [["--gitrepo=fleet-default/shop", "--app-namespace=a"], "has its own namespace and labels"],
-    [["--app-label=team:pay"], "is not KEY=VALUE"],
+    [["--event=GitRepoReady", "--app=pay"], "GitRepoReady is not an app event"],
+    [["--gitrepo=fleet-default/shop", "--app-namespace=a"], "real namespace and labels are used"],
+    [["--app-label=team:pay"], "must have the format KEY=VALUE"],
   ])("is not tried with %j", async (flags, words) => {
     expect(await tried({}, ...flags)).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(words) as unknown });
   });
@@ -140,7 +140,7 @@ describe("a team's filter", () => {
     await addGitRepos({ "shop-test": "dev", "shop-prod": "prod" });
     const own = { when: 'app.name == "pay" && app.namespace == "shop-test" && stage == "test"' };
     const live = (...flags: string[]) => tried(own, "--gitrepo=fleet-default/shop-test", ...flags);
-    expect((await live()).stderr).toContain("Name one with --app: cart, pay.");
+    expect((await live()).stderr).toContain("Select one with --app: cart, pay.");
     expect((await live("--app=pai")).stderr).toContain("Did you mean pay?");
     expect((await live("--app=cart")).stderr).toContain("nothing was sent");
     await live("--app=pay");

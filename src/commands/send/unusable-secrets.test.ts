@@ -33,7 +33,7 @@ test("a Secret in a namespace that the install may not read is a warning, with t
   const stage = await start();
   await stage.install();
   expect((await afterDelivery(stage, "fleet-local")).said).toMatchInlineSnapshot(`
-    "signalman send: warning: the installed Signalman could not deliver this [SecretMissing]. Signalman may not read the Secret fleet-local/chat, so Notification fleet-local/chat cannot send. Add fleet-local to the chart's value secrets.namespaces.
+    "signalman send: warning: the installed Signalman would not be able to deliver this [SecretMissing]. Signalman does not have permission to read the Secret fleet-local/chat, so Notification fleet-local/chat cannot send. Add fleet-local to the Helm value secrets.namespaces.
         helm upgrade signalman deploy/chart --namespace signalman --reset-then-reuse-values --wait --set-json 'secrets.namespaces=["fleet-default","fleet-local"]'
     "
   `);
@@ -54,7 +54,7 @@ test("a GitRepo's credentials get no command that labels them", async () => {
   await stage.install();
   stage.put({ kind: "GitRepo", metadata: { namespace: "fleet-default", name: "shop" }, spec: { clientSecretName: "chat" } });
   const { said } = await afterDelivery(stage, "fleet-default", { isLabelled: false });
-  expect(said).toContain("holds the credentials of a GitRepo");
+  expect(said).toContain("contains the credentials of a GitRepo");
   expect(said).not.toContain("kubectl");
 });
 

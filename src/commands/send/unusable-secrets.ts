@@ -19,7 +19,7 @@ export function findingUnusableSecrets(call: Call): (rule: Rule) => Promise<read
     {
       severity: "notChecked",
       code: "NotChecked",
-      message: `Whether the installed Signalman may use the Secrets: ${why}.`,
+      message: `Whether the installed Signalman can use the Secrets: ${why}.`,
       commands: [],
     },
   ];
@@ -29,7 +29,9 @@ export function findingUnusableSecrets(call: Call): (rule: Rule) => Promise<read
       const { install, findings, isAmbiguous, ...others } = await (sources ??= readSources(call));
       if (isAmbiguous) return findings;
       if (install === forbidden)
-        return unchecked("you may not list Deployments. Apply the Notification, and look at its condition Delivering");
+        return unchecked(
+          "you do not have permission to list Deployments. Apply the Notification and check its Delivering condition",
+        );
       return install === null ? [] : await secretFindings([{ rule, shownBy: [authorOf(rule)] }], { ...others, install });
     } catch (error) {
       return unchecked(messageOf(error));

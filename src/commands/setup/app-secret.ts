@@ -95,8 +95,9 @@ export class AppSecret {
     }
     const create = shellCommand(["kubectl", "create", "namespace", namespace]);
     if (status === 404)
-      return `there is no namespace ${namespace}. If Fleet's controllers run in this cluster, create it: ${create}`;
-    if (status === 403) return `you may not create Secret ${this.name}. Ask for "create" on secrets in namespace ${namespace}`;
+      return `namespace ${namespace} does not exist. If the Fleet controllers run in this cluster, create it: ${create}`;
+    if (status === 403)
+      return `you do not have permission to create Secret ${this.name}. Request the "create" permission on secrets in namespace ${namespace}`;
     return "";
   }
 }

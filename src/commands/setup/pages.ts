@@ -19,7 +19,7 @@ export function startPage(registerUrl: string, manifest: Readonly<Record<string,
     status: 200,
     title: "Create Signalman's GitHub App",
     body:
-      `<p>The GitHub App asks for these permissions on the repositories that you install it on:</p><ul>${rows.join("")}</ul>` +
+      `<p>The GitHub App requests these permissions on the repositories where you install it:</p><ul>${rows.join("")}</ul>` +
       `<form method="post" action="${escapeHtml(registerUrl)}">` +
       `<input type="hidden" name="manifest" value="${escapeHtml(JSON.stringify(manifest))}">` +
       `<button>Continue to ${escapeHtml(host)}</button></form>`,
@@ -36,17 +36,20 @@ export function donePage({ name, installUrl }: { readonly name: string; readonly
 
 /** `text` is what went wrong, in one sentence or two. */
 export function refusalPage(status: number, text: string): Page {
-  return { status, title: "This did not work", body: `<p>${escapeHtml(text)}</p>` };
+  return { status, title: "Setup failed", body: `<p>${escapeHtml(text)}</p>` };
 }
 
 /** The page after an error that may pass. */
 export function retryPage(trouble: string): Page {
-  const body = `<p>${escapeHtml(trouble)}</p><p>Keep this page open. It asks again every few seconds.</p>`;
-  return { status: 503, title: "This has not worked yet", body, reloads: true };
+  const body = `<p>${escapeHtml(trouble)}</p><p>Keep this page open. It retries every few seconds.</p>`;
+  return { status: 503, title: "Setup is not complete yet", body, reloads: true };
 }
 
 /** A reload may come while the last try still runs. If that try fails, only this page is left to ask again. */
-export const busyPage: Page = { ...refusalPage(409, "The code is in use. See the terminal for the result."), reloads: true };
+export const busyPage: Page = {
+  ...refusalPage(409, "A registration is already being processed. See the terminal for the result."),
+  reloads: true,
+};
 
 export function htmlOf({ title, body, reloads }: Page): string {
   const refresh = reloads === true ? '<meta http-equiv="refresh" content="3">' : "";

@@ -48,16 +48,16 @@ export async function registration(options: RegistrationOptions, { cancelled, ex
     if (request.method !== "GET" || url === null) return refusalPage(405, "Only GET requests are allowed.");
     if (url.pathname === secretPath)
       return startPage(`${options.gitHubPage}?state=${state}`, options.manifestFor(`${base}/registered`));
-    if (url.pathname !== "/registered") return refusalPage(404, "Open the address that the terminal shows.");
+    if (url.pathname !== "/registered") return refusalPage(404, "Open the URL shown in the terminal.");
     const code = url.searchParams.get("code") ?? "";
     if (!isSame(url.searchParams.get("state") ?? "", state)) {
       return refusalPage(
         403,
-        "This request does not belong to the running setup. Begin again at the address that the terminal shows.",
+        "This request does not belong to the running setup. Start again from the URL shown in the terminal.",
       );
     }
     if (!/^[\w-]{1,200}$/.test(code))
-      return refusalPage(400, "GitHub sent no code. Begin again at the address that the terminal shows.");
+      return refusalPage(400, "GitHub sent no code. Start again from the URL shown in the terminal.");
     if (isCompleting || (taken !== "" && taken !== code)) return busyPage;
     [taken, isCompleting] = [code, true];
     const { page, outcome } = await options.complete(code);

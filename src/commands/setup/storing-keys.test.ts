@@ -25,10 +25,10 @@ test("Ctrl-C while GitHub hands over the App comes too late: it exists, and its 
     "Open http://127.0.0.1 in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.
     signalman setup: the GitHub App is already registered. Storing its keys first, because GitHub returns them only once. Press Ctrl-C again to exit now; then delete the GitHub App and run setup again.
     Signalman acme is registered (https://github.com/apps/signalman), and its keys are in Secret signalman/signalman-github-app. Next steps:
-      1. Install it on the repositories that your GitRepos name: https://github.com/apps/signalman/installations/new
-      2. If Signalman is not installed yet, put the repository of your image into IMAGE, and run:
+      1. Install it on the repositories that your GitRepos use: https://github.com/apps/signalman/installations/new
+      2. If Signalman is not installed yet, set IMAGE to your image repository and run:
          helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --reset-then-reuse-values --wait --set image.repository="\${IMAGE:?}" --set recommended=byApp
-    If Signalman already runs in namespace signalman, it loads the keys automatically within two minutes.
+    If Signalman is already running in namespace signalman, it loads the keys automatically within two minutes.
     "
   `);
 });
@@ -85,7 +85,7 @@ test("keys that cannot be stored are kept nowhere, and it says what to do", asyn
   expect(await exitCode).toBe(1);
   expect(maskUrls(terminal.text)).toMatchInlineSnapshot(`
     "Open http://127.0.0.1 in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.
-    signalman setup: Signalman acme is registered (https://github.com/apps/signalman), but its keys could not be stored in Secret signalman/signalman-github-app: secrets "signalman-github-app" already exists. The keys are lost. Generate a new private key and webhook secret in the GitHub App's settings and create the Secret by hand (docs/reference/git-hosts.md#the-github-app), or delete the GitHub App and run setup again.
+    signalman setup: Signalman acme is registered (https://github.com/apps/signalman), but its keys could not be stored in Secret signalman/signalman-github-app: secrets "signalman-github-app" already exists. The keys are lost. Generate a new private key and webhook secret in the GitHub App's settings and create the Secret manually (docs/reference/git-hosts.md#the-github-app), or delete the GitHub App and run setup again.
     "
   `);
 });

@@ -51,7 +51,7 @@ describe("each of these gives a message with the remedy", () => {
     const { shown, api } = await historyTerminal(stagedHistories);
     api.faults.add({ fault: { kind: "cut" } });
     expect(await shown(status)).toMatchInlineSnapshot(`
-      "signalman status: the cluster cannot be reached: other side closed. Check that "kubectl get rollouthistories" works from here, and that --kubeconfig or KUBECONFIG names the right cluster. [ClusterUnreachable]
+      "signalman status: the cluster cannot be reached: other side closed. Check that "kubectl get rollouthistories" works from here, and that --kubeconfig or KUBECONFIG points to the right cluster. [ClusterUnreachable]
       exit 1"
     `);
   });

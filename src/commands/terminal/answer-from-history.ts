@@ -140,8 +140,8 @@ function askedGitRepo(operands: readonly string[], settings: Settings): GitRepoN
   const asked = parseSourceNameOrBare(text);
   if (words.length > 1 || asked === null || !/^[\w./-]+$/.test(text)) {
     const found = words.map((it) => JSON.stringify(it.slice(0, 100))).join(", ");
-    const remedy = askedTime === "" ? "" : " Put a time with spaces in quotes.";
-    return { code: "WrongArguments", message: `takes one GitRepo, as NAMESPACE/NAME or NAME, and found ${found}.${remedy}` };
+    const remedy = askedTime === "" ? "" : " Quote a time that contains spaces.";
+    return { code: "WrongArguments", message: `expected one GitRepo (NAMESPACE/NAME or NAME), but found ${found}.${remedy}` };
   }
   const conflict = namespaceConflict(asked, settings);
   return conflict === "" ? asked : { code: "SettingConflict", message: conflict };
@@ -171,7 +171,7 @@ function noSuchHistory({ namespace, name }: GitRepoName, all: readonly RolloutHi
   const meant = known.find((it) => it.gitRepo === near);
   const remedy =
     meant === undefined
-      ? '"signalman status -A" lists the GitRepos that have one. Any other needs a Notification with "history: {}" that selects it.'
+      ? '"signalman status -A" lists the GitRepos that have a history. To record one, select the GitRepo in a Notification with "history: {}".'
       : `Did you mean ${gitRepoOf(meant)}?`;
-  return `there is no history of ${namespace === "" ? "" : `${namespace}/`}${name}. ${remedy}`;
+  return `there is no history for ${namespace === "" ? "" : `${namespace}/`}${name}. ${remedy}`;
 }

@@ -89,12 +89,12 @@ function textOf(found: Look, { context, commit, owner, repository }: StatusPlace
 
 /** A hint for the user after a timeout. */
 function timeoutHint(found: Look, text: string): string {
-  if (found.kind === "shown") return `The status still says: ${text}`;
+  if (found.kind === "shown") return `The status is still: ${text}`;
   if (found.kind !== "missing") return text;
   const { others } = found;
   const there =
     others.length === 0
-      ? "It has no other status either"
-      : `It has ${listNames(others, others.length, limits.listedClustersMax)}`;
-  return `${text} ${there}. The context is fleet/NAMESPACE/GITREPO, unless the Notification sets another one. With unchanged: skip, a commit that does not change the GitRepo gets no status`;
+      ? "The commit has no other statuses"
+      : `The commit has ${listNames(others, others.length, limits.listedClustersMax)}`;
+  return `${text} ${there}. The context is fleet/NAMESPACE/GITREPO, unless the Notification sets a different context. With unchanged: skip, a commit that does not change the GitRepo gets no status`;
 }

@@ -131,7 +131,7 @@ export class StatusReader {
         if (branch !== usual) this.#unknownBranches.add(branch);
       }
     }
-    return { kind: "unknown", reason: `it is not on ${this.#place.branch || usual}; name its branch with --branch` };
+    return { kind: "unknown", reason: `it is not on ${this.#place.branch || usual}; specify its branch with --branch` };
   }
 
   /** "Not found" can mean a missing commit, a missing repository, or a repository that the token cannot access. */
@@ -165,9 +165,9 @@ function objectionTo({ commit, content, changedBy }: Successor, hasFailed: boole
     return {
       kind: "shown",
       state: "error",
-      description: `Not confirmed: ${shortSha(commit)} runs, and may no longer have this change`,
+      description: `Not confirmed: ${shortSha(commit)} is deployed, but may no longer contain this change`,
     };
   return content === "partial" && hasFailed
-    ? { kind: "shown", state: "failure", description: `Failed, and replaced by ${changedBy}` }
+    ? { kind: "shown", state: "failure", description: `Failed, and overwritten by ${changedBy}` }
     : null;
 }

@@ -30,16 +30,16 @@ export function waitingHost(settings: HostSettings, ownFetch: Fetch): WaitingHos
     const memory = new RestMemory(() => systemClock.now());
     const host = restHost(dialects[gitHost], { site, memory, connect: async () => ({ token: gitHostToken.trim(), fetch }) });
     const remedies = {
-      403: `GIT_HOST_TOKEN may not read ${name} (403). Give it a scope that reads repositories through the API`,
+      403: `GIT_HOST_TOKEN does not have permission to read ${name} (403). Add a scope that allows reading repositories through the API`,
     };
     return { host, hostname: new URL(site.webUrl).hostname, remedies };
   }
   const { apiUrl, webUrl } = ownSite(settings);
   const clients = new TokenClients({ token: gitHubToken, baseUrl: apiUrl, fetch });
   const remedies = {
-    401: "GitHub rejected the token (401). Set GITHUB_TOKEN to one that has not expired; in a workflow to ${{ github.token }}",
-    403: 'The token may not read commit statuses (403). In a workflow give the job "permissions: { statuses: read }"; a fine-grained token needs Commit statuses (read)',
-    404: `GitHub has no repository ${name}, or the token may not see it. In another repository's workflow GITHUB_TOKEN needs to be a token for ${name}`,
+    401: "GitHub rejected the token (401). Set GITHUB_TOKEN to a token that has not expired. In a workflow, use ${{ github.token }}",
+    403: 'The token does not have permission to read commit statuses (403). In a workflow, set "permissions: { statuses: read }" on the job. A fine-grained token needs Commit statuses (read)',
+    404: `The repository ${name} does not exist on GitHub, or the token cannot access it. In a workflow of another repository, set GITHUB_TOKEN to a token for ${name}`,
   };
   return { host: gitHubHost(async () => clients), hostname: new URL(webUrl).hostname, remedies };
 }
