@@ -47,7 +47,7 @@ test("without a kubeconfig it ends with the remedy", async () => {
 test("an empty cluster gives the remedy, and its first history shows up", async () => {
   const { warnings } = await start();
   await eventually().toMatchObject({ problem: "", view: { kind: "nothing", text: having(/add a destination with "history/) } });
-  expect(warnings).toEqual([having(/has no history/)]);
+  expect(warnings).toEqual([having(/has no rollout history/)]);
   writeHistories(objects, [sampleHistory()]);
   await eventually().toMatchObject({ view: { apps: [{ name: "shop" }] } });
 });
@@ -91,7 +91,7 @@ test("a missing right gives the remedy, and the board goes on once it is granted
   writeHistories(objects, [sampleHistory()]);
   const grant = forbid("rollouthistories");
   const { warnings } = await start();
-  await eventually().toMatchObject({ view: null, problem: having(/name one with -n, or ask .* signalman-viewer/) });
+  await eventually().toMatchObject({ view: null, problem: having(/specify one with -n, or ask .* signalman-viewer/) });
   expect(warnings).toEqual([having(/\[ClusterForbidden\]$/)]);
   grant();
   await eventually().toMatchObject({ problem: "", view: { kind: "board" } });
@@ -100,7 +100,7 @@ test("a missing right gives the remedy, and the board goes on once it is granted
 test("without the right to watch, the board does not claim to be current", async () => {
   forbid("rollouthistories", "watch");
   await start();
-  await eventually().toMatchObject({ problem: having(/may list rollouthistories, but not watch/) });
+  await eventually().toMatchObject({ problem: having(/permission to list rollouthistories, but not to watch/) });
 });
 
 test("a lost connection keeps the last state, says so with the remedy, and ends by itself", async () => {
@@ -140,7 +140,7 @@ describe("the clusters of the current rollout", () => {
     const waitsFor = [having(/^shop\S*: resources are not ready/)];
     expect(await clustersOf("")).toMatchObject({
       commit,
-      verdict: "not deployed yet; clusters: 0/24 ready, 24 updating",
+      verdict: "not deployed yet; 0 of 24 clusters ready, 24 updating",
       clusters: names.slice(1).map((name) => ({ name, status: "updating", waitsFor })),
     });
   });
@@ -149,7 +149,7 @@ describe("the clusters of the current rollout", () => {
     await rollOut("modified");
     const [answer] = await Promise.all([clustersOf("canary"), clustersOf("canary")]);
     const clusters = [{ name: "c0", status: "ready", waitsFor: [] }];
-    expect(answer).toEqual({ commit, verdict: "deployed; clusters: 1/1 ready", notes: [], remedies: [], clusters });
+    expect(answer).toEqual({ commit, verdict: "deployed; 1 of 1 cluster ready", notes: [], remedies: [], clusters });
     const lists = kubernetes.requests.filter((it) => it.verb === "list" && it.plural === "bundledeployments");
     expect(lists.map((it) => decodeURIComponent(it.path))).toEqual([having(/repo-name=shop/)]);
   });

@@ -12,8 +12,8 @@ export const board = command("board", serve, clusterProblem);
 
 async function serve({ settings, stdout, say, signal }: Call): Promise<number> {
   const started = await startBoard(settings, say);
-  stdout.write(`The board of ${started.scope} is at ${started.url}\n`);
-  if (!started.isLocal) say("it has no login. Whoever reaches this port sees all that it shows.");
+  stdout.write(`The board for ${started.scope} is at ${started.url}\n`);
+  if (!started.isLocal) say("the board has no authentication. Anyone who can reach this port can see all of its data.");
   if (!signal.aborted) await once(signal, "abort");
   await started.close();
   return 0;

@@ -96,30 +96,30 @@ targets:
         order          every                           Notification fleet-default/deployments: spec.destinations[0].order
         webhook.url    https://hooks.example.com/prod  Notification fleet-default/deployments: spec.targets[0].destinations[0].webhook.url
         timing.settle  1m                              Notification fleet-default/deployments: spec.targets[0].timing.settle
-        by default: webhook.method POST; webhook.format event; webhook.timeout 10s; timing.errorGrace 3m; timing.notReadyDeadline 10m; timing.maxHold 10m; modified failure
+        defaults: webhook.method POST; webhook.format event; webhook.timeout 10s; timing.errorGrace 3m; timing.notReadyDeadline 10m; timing.maxHold 10m; modified failure
         not inherited from ClusterNotification deployments: webhook.auth
 
       ClusterNotification deployments, destination "status" (commitStatus), target "prod"
         muted by Notification fleet-default/deployments: spec.destinations[1].suspend
         match          {"clusterGroup":"prod"}  Notification fleet-default/deployments: spec.targets[0].match
         timing.settle  1m                       Notification fleet-default/deployments: spec.targets[0].timing.settle
-        by default: events GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack; order latest; github.commitStatus.group gitRepo; github.commitStatus.pullRequestHeads true; timing.errorGrace 3m; timing.notReadyDeadline 10m; timing.maxHold 10m; modified failure
+        defaults: events GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack; order latest; github.commitStatus.group gitRepo; github.commitStatus.pullRequestHeads true; timing.errorGrace 3m; timing.notReadyDeadline 10m; timing.maxHold 10m; modified failure
 
       ClusterNotification deployments, destination "chat" (webhook)
         events        GitRepoReady, GitRepoFailed                                   ClusterNotification deployments: spec.destinations[0].events
         order         every                                                         Notification fleet-default/deployments: spec.destinations[0].order
         webhook.url   https://hooks.example.com/all                                 ClusterNotification deployments: spec.destinations[0].webhook.url
         webhook.auth  {"bearer":{"secretRef":{"namespace":"platform","name":"hook…  ClusterNotification deployments: spec.destinations[0].webhook.auth
-        by default: webhook.method POST; webhook.format event; webhook.timeout 10s; timing.settle 15s; timing.errorGrace 3m; timing.notReadyDeadline 10m; timing.maxHold 10m; modified failure
+        defaults: webhook.method POST; webhook.format event; webhook.timeout 10s; timing.settle 15s; timing.errorGrace 3m; timing.notReadyDeadline 10m; timing.maxHold 10m; modified failure
 
       ClusterNotification deployments, destination "status" (commitStatus)
         muted by Notification fleet-default/deployments: spec.destinations[1].suspend
-        by default: events GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack; order latest; github.commitStatus.group gitRepo; github.commitStatus.pullRequestHeads true; timing.settle 15s; timing.errorGrace 3m; timing.notReadyDeadline 10m; timing.maxHold 10m; modified failure
+        defaults: events GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack; order latest; github.commitStatus.group gitRepo; github.commitStatus.pullRequestHeads true; timing.settle 15s; timing.errorGrace 3m; timing.notReadyDeadline 10m; timing.maxHold 10m; modified failure
 
-      Not sent, because something is wrong:
+      Not sent because of errors:
         Notification fleet-default/broken: spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host. [InvalidUrl]
 
-      Not about this GitRepo (spec.gitRepos):
+      Notifications that do not select this GitRepo (spec.gitRepos):
         Notification fleet-default/others
       ",
       }
@@ -134,7 +134,7 @@ targets:
     const lastValid = { uid, generation: 7, spec: JSON.stringify(specWith("https://saved.example.com")) };
     objects.patch(kinds.notification, { ...identity, patch: { status: { lastValid } } }, { nowMs: 0, subresource: "status" });
     const { stdout } = await explained("fleet-default/shop", "--notifications");
-    expect(stdout).toMatch(/saved.example.com.*generation 7 stays in effect.*fleet-default\/pager.*InvalidUrl/s);
+    expect(stdout).toMatch(/saved.example.com.*generation 7 remains in effect.*fleet-default\/pager.*InvalidUrl/s);
     expect(stdout).not.toContain("Not sent");
   });
 
@@ -198,7 +198,7 @@ targets:
   test("no Notification selects the GitRepo", async () => {
     addGitRepo("fleet-default");
     expect((await explained("fleet-default/shop", "--notifications")).stdout).toBe(
-      "fleet-default/shop: no Notification sends anything for it\n",
+      "fleet-default/shop: no Notification applies\n",
     );
   });
 });
@@ -219,7 +219,7 @@ test("explain --output json: the derivation as one object", async () => {
 
 test.each([
   ["failure", 1, "live resources differ"],
-  ["ignore", 0, "deployed; clusters: 1/1 ready"],
+  ["ignore", 0, "deployed; 1 of 1 cluster ready"],
 ])("explain judges modified resources as the Notification does: %s", async (modified, exitCode, words) => {
   const client = new ApiClient({ url: kubernetes.url, token: kubernetes.token, certificateAuthority: "" });
   const rollout = { gitRepo: "shop", commit: shaOf("a"), repo: "https://github.com/acme/shop.git", clusters: ["c0"] };
@@ -235,7 +235,7 @@ test("explain says which clusters are silent, and since when", async () => {
   await createRollouts(client, [rollout], "modified");
   await client.close();
   writeCheckins(objects, { c1: Date.UTC(2020, 0, 2, 8, 37) });
-  expect((await explained("fleet-default/shop")).stdout).toContain("  silent since 08:37 UTC on 02 Jan: c1. ");
+  expect((await explained("fleet-default/shop")).stdout).toContain("  offline since 08:37 UTC on 02 Jan: c1. ");
   expect(JSON.parse((await explained("fleet-default/shop", "--output=json")).stdout)).toMatchObject({
     silentClusters: [{ name: "c1", lastSeenTime: "2020-01-02T08:37:00.000Z" }],
   });

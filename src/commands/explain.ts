@@ -56,10 +56,11 @@ async function answer(call: Call, whyNoHost: string): Promise<number> {
   const { settings, operands, stdout, say, misuse } = call;
   const named = parseFullOrBareName(operands[0] ?? "");
   if (operands.length !== 1 || named === null)
-    return misuse("name one GitRepo as NAMESPACE/NAME, or a HelmOp as NAMESPACE/helmop/NAME.");
+    return misuse("specify one GitRepo as NAMESPACE/NAME, or one HelmOp as NAMESPACE/helmop/NAME.");
   const conflict = namespaceConflict(named, settings);
   if (conflict !== "") return call.refuse({ code: "SettingConflict", message: conflict });
-  if (whyNoHost !== "" && !settings.explainNotifications) say(`the git host is not asked for the branch's head: ${whyNoHost}`);
+  if (whyNoHost !== "" && !settings.explainNotifications)
+    say(`skipping the check of the branch head on the git host: ${whyNoHost}`);
   const asked = { ...(await inItsNamespace(named, call)), mayAskHost: whyNoHost === "" };
   const { text, isOk } = await (settings.explainNotifications ? sendings(asked, call) : deployment(asked, call));
   stdout.write(text);
@@ -68,7 +69,7 @@ async function answer(call: Call, whyNoHost: string): Promise<number> {
 
 /** No role in one namespace can allow `explain`, because BundleDeployments are in the namespaces of their clusters. */
 const forbidden =
-  'explain reads beyond your namespace. Use an administrator\'s kubeconfig, or run "signalman status", which the role signalman-viewer allows.';
+  'explain requires cluster-wide read access. Use an administrator\'s kubeconfig, or run "signalman status", which only requires the role signalman-viewer.';
 
 interface Answer {
   readonly text: string;

@@ -22,14 +22,16 @@ export function nullIfForbidden(error: unknown): null {
 export function noHistory(namespace: string): string {
   const remedy =
     'add a destination with "history: {}" to a Notification, and check that "kubectl get notifications -A" shows it as ready.';
-  if (namespace === "") return `the cluster has no history of rollouts. To keep one, ${remedy}`;
-  return `the namespace ${oneLine(namespace)} has no history of rollouts. If your GitRepos are in another one, use -n or -A. Otherwise, ${remedy}`;
+  if (namespace === "") return `the cluster has no rollout history. To record one, ${remedy}`;
+  return `the namespace ${oneLine(namespace)} has no rollout history. If your GitRepos are in another namespace, use -n or -A. Otherwise, ${remedy}`;
 }
 
 /** As `clusterProblem`, with remedies for a reader who needs no other right than to read the history. */
 export function historyProblem(error: unknown, namespace: string): string {
   const narrower =
-    namespace === "" ? "If you may read only some namespaces, name one with -n" : "Name your GitRepos' namespace with -n";
+    namespace === ""
+      ? "If you only have access to some namespaces, specify one with -n"
+      : "Specify the namespace of your GitRepos with -n";
   const forbidden = `${narrower}, or ask the cluster admin for the role signalman-viewer.`;
   const kind = "Point --context at the cluster that runs Fleet's controllers, or install or upgrade Signalman there.";
   return clusterProblem(error, { forbidden, probe: "kubectl get rollouthistories", kind });

@@ -48,8 +48,10 @@ export async function writersOf(
       return [{ lease, lastSeenMs, gitRepos: byLease.size === 1 ? "" : listNames(names, names.length) }];
     } catch (error) {
       const isForbidden = error instanceof KubernetesError && error.status === 403;
-      const cause = isForbidden ? "may not be read. Ask the cluster admin for the role signalman-lease-reader" : "cannot be read";
-      doubt = `whether Signalman is running is not known: its Lease ${lease} ${cause}.`;
+      const cause = isForbidden
+        ? "cannot be read (forbidden). Ask the cluster admin for the role signalman-lease-reader"
+        : "cannot be read";
+      doubt = `cannot check whether Signalman is running: its Lease ${lease} ${cause}.`;
       return [];
     }
   });

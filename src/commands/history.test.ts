@@ -29,19 +29,19 @@ const troubled = sampleHistory({
 test("lists a GitRepo's rollouts, and says where the list ends", async () => {
   const { shown } = await historyTerminal([troubled]);
   expect(await shown(history, "fleet-default/shop")).toMatchInlineSnapshot(`
-    "STARTED                  COMMIT   OUTCOME      TOOK  BRINGS       AUTHOR       TITLE
-    2026-11-02 15:00:00 UTC  6eaf654  deploying    -     -            The Octocat  Change 6 (#6)
-    2026-11-02 14:00:00 UTC  3633d88  recovered    60 s  #5,#6,#7,+2  The Octocat  Change 5 (#5)
+    "STARTED                  COMMIT   OUTCOME      DURATION  CHANGES      AUTHOR       TITLE
+    2026-11-02 15:00:00 UTC  6eaf654  deploying    -         -            The Octocat  Change 6 (#6)
+    2026-11-02 14:00:00 UTC  3633d88  recovered    60 s      #5,#6,#7,+2  The Octocat  Change 5 (#5)
       failed until 2026-11-02 14:11:00 UTC: 1/3 clusters failed: c1: Deployment.apps "web":
         spec.selector: field is immutable
-    2026-11-02 13:00:00 UTC  0f98b1f  deployed     60 s  -            The Octocat  Change 4 (#4)
-      a rollback from 512572f
-      took away #3 (rollback)
-    2026-11-02 12:00:00 UTC  512572f  rolled back  60 s  #3           山田 太郎    Change 3 (#3)
-    2026-11-02 11:00:00 UTC  78b3ba1  replaced     60 s  ?            The Octocat  Change 2 (#2)
-    2026-11-02 10:00:00 UTC  0f98b1f  deployed     -     -            The Octocat  Change 1 (#1)
-      ran already when the history began
-    What ran before 2026-11-02 10:00:00 UTC is not known."
+    2026-11-02 13:00:00 UTC  0f98b1f  deployed     60 s      -            The Octocat  Change 4 (#4)
+      rollback from 512572f
+      rolls back #3
+    2026-11-02 12:00:00 UTC  512572f  rolled back  60 s      #3           山田 太郎    Change 3 (#3)
+    2026-11-02 11:00:00 UTC  78b3ba1  replaced     60 s      ?            The Octocat  Change 2 (#2)
+    2026-11-02 10:00:00 UTC  0f98b1f  deployed     -         -            The Octocat  Change 1 (#1)
+      already deployed when the history started
+    The history starts at 2026-11-02 10:00:00 UTC."
   `);
   expect(await shown(history, "shop", "-o", "wide")).toContain("#5,#6,#7,#8,#9");
 });
@@ -60,31 +60,30 @@ test("tells a pull request that was overwritten from one that is in doubt", asyn
   ] as const;
   const { shown } = await historyTerminal([sampleHistory({ rollouts: [rollout(3, { takenAway })] })]);
   expect(await shown(history, "shop")).toContain(
-    "  took away #1 (overwrite)\n  #2 is not confirmed: Signalman cannot show that this change runs\n",
+    "  overwrites #1\n  #2 is not confirmed: Signalman cannot show that this change runs\n",
   );
-  expect(await shown(status, "--pull-request=1")).toMatch(/overwritten .* it failed, and 512572f runs with other lines/);
+  expect(await shown(status, "--pull-request=1")).toMatch(/failed, then overwritten .* 512572f overwrote its lines/);
   expect(await shown(status, "--pull-request=2")).toMatch(/not confirmed .* Signalman cannot show/);
 });
 
 test("without a name it lists every GitRepo, and with an object's name one target", async () => {
   const { shown } = await historyTerminal(stagedHistories);
   expect(await shown(history)).toMatchInlineSnapshot(`
-    "STARTED                  GITREPO  STAGE    COMMIT   OUTCOME   BRINGS  TITLE
-    2026-11-02 22:00:00 UTC  pay      -        3ae9238  failed    #13     Rename web
+    "STARTED                  GITREPO  STAGE    COMMIT   OUTCOME   CHANGES  TITLE
+    2026-11-02 22:00:00 UTC  pay      -        3ae9238  failed    #13      Rename web
       failed: 1/3 clusters failed: c1: spec.selector: field is immutable
-    2026-11-02 21:00:00 UTC  shop     staging  224f844  deployed  #12     Add wish lists
-    2026-11-02 19:00:00 UTC  shop     prod     6ee34ae  deployed  #10     Revert "Cache prices"
-      took away #9 (revert)
-    2026-11-02 19:00:00 UTC  shop     staging  6ee34ae  deployed  #10     Revert "Cache prices"
-      took away #9 (revert)
-    2026-11-02 18:00:00 UTC  shop     prod     64d7d56  deployed  #9      Cache prices
-    2026-11-02 18:00:00 UTC  shop     staging  64d7d56  deployed  #9      Cache prices
-    2026-11-02 11:00:00 UTC  pay      -        78b3ba1  deployed  #2      Take cards
-    2026-11-02 10:00:00 UTC  shop     prod     0f98b1f  deployed  #1      Add search
-    2026-11-02 10:00:00 UTC  shop     staging  0f98b1f  deployed  #1      Add search
-    Same for all: TOOK 60 s, AUTHOR The Octocat
-    What ran before 2026-11-02 10:00:00 UTC is not known, and for some stages before 2026-11-02
-      11:00:00 UTC."
+    2026-11-02 21:00:00 UTC  shop     staging  224f844  deployed  #12      Add wish lists
+    2026-11-02 19:00:00 UTC  shop     prod     6ee34ae  deployed  #10      Revert "Cache prices"
+      reverts #9
+    2026-11-02 19:00:00 UTC  shop     staging  6ee34ae  deployed  #10      Revert "Cache prices"
+      reverts #9
+    2026-11-02 18:00:00 UTC  shop     prod     64d7d56  deployed  #9       Cache prices
+    2026-11-02 18:00:00 UTC  shop     staging  64d7d56  deployed  #9       Cache prices
+    2026-11-02 11:00:00 UTC  pay      -        78b3ba1  deployed  #2       Take cards
+    2026-11-02 10:00:00 UTC  shop     prod     0f98b1f  deployed  #1       Add search
+    2026-11-02 10:00:00 UTC  shop     staging  0f98b1f  deployed  #1       Add search
+    Same for all: DURATION 60 s, AUTHOR The Octocat
+    The history starts at 2026-11-02 10:00:00 UTC (for some stages, as late as 2026-11-02 11:00:00 UTC)."
   `);
   expect(await shown(history, "shop.prod")).not.toContain("staging");
 });
@@ -93,19 +92,20 @@ test("--at says what ran then, and what was under way", async () => {
   const { shown } = await historyTerminal(stagedHistories);
   expect(await shown(history, "--at", "10m", "ago")).toMatchInlineSnapshot(`
     "At 2026-11-02 22:20:00 UTC, 10 min ago:
-    GITREPO  STAGE    RAN      SINCE                    STATE           TITLE
+    GITREPO  STAGE    COMMIT   SINCE                    STATE           TITLE
     pay      -        78b3ba1  2026-11-02 11:01:00 UTC  failed 3ae9238  Take cards
-      some clusters may have run 3ae9238: 1/3 clusters failed: c1: spec.selector: field is immutable
+      some clusters may have been running 3ae9238: 1/3 clusters failed: c1: spec.selector: field is
+        immutable
     shop     staging  224f844  2026-11-02 21:01:00 UTC  deployed        Add wish lists
     shop     prod     6ee34ae  2026-11-02 19:01:00 UTC  deployed        Revert "Cache prices""
   `);
   expect(await shown(history, "--at", "2026-11-02 10:30")).toMatchInlineSnapshot(`
     "At 2026-11-02 10:30:00 UTC, 12 h ago:
-    GITREPO  STAGE    RAN        SINCE                    STATE     TITLE
-    pay      -        not known  -                        -
-      the history begins at 2026-11-02 11:00:00 UTC
-    shop     staging  0f98b1f    2026-11-02 10:01:00 UTC  deployed  Add search
-    shop     prod     0f98b1f    2026-11-02 10:01:00 UTC  deployed  Add search"
+    GITREPO  STAGE    COMMIT   SINCE                    STATE     TITLE
+    pay      -        unknown  -                        -
+      the history starts at 2026-11-02 11:00:00 UTC
+    shop     staging  0f98b1f  2026-11-02 10:01:00 UTC  deployed  Add search
+    shop     prod     0f98b1f  2026-11-02 10:01:00 UTC  deployed  Add search"
   `);
 });
 
@@ -114,7 +114,7 @@ test("times are read and shown in the reader's zone", async () => {
   vi.stubEnv("TZ", "Asia/Kolkata");
   expect(await shown(history, "shop.prod", "--at", "2026-11-03 00:00")).toMatchInlineSnapshot(`
     "At 2026-11-03 00:00:00 +05:30, 4 h ago:
-    STAGE  RAN      SINCE                       STATE     TITLE
+    STAGE  COMMIT   SINCE                       STATE     TITLE
     prod   64d7d56  2026-11-02 23:31:00 +05:30  deployed  Cache prices"
   `);
 });
@@ -151,9 +151,9 @@ test("a wrong time or name says what to write", async () => {
   const answers = [];
   for (const args of calls) answers.push(await shown(history, ...args));
   expect(answers.join("\n")).toMatchInlineSnapshot(`
-    "signalman history: --at "noonish" is not a time. Write '2h ago', 14:30, 'yesterday 14:30', '2026-11-23 14:30' or 2026-11-23T14:30:00Z. A zone is Z, UTC, or an offset such as +01:00. [InvalidSetting]
+    "signalman history: --at "noonish" is not a valid time. Use a format such as '2h ago', 14:30, 'yesterday 14:30', '2026-11-23 14:30' or 2026-11-23T14:30:00Z. The time zone can be Z, UTC, or an offset such as +01:00. [InvalidSetting]
     exit 2
-    signalman history: --at "2026-11-03" is in the future: it is now 2026-11-02 22:30:00 UTC. Check the zone. [InvalidSetting]
+    signalman history: --at "2026-11-03" is in the future: it is now 2026-11-02 22:30:00 UTC. Check the time zone. [InvalidSetting]
     exit 2
     signalman history: takes one GitRepo, as NAMESPACE/NAME or NAME, and found "shop", "14:30". Put a time with spaces in quotes. [WrongArguments]
     exit 2

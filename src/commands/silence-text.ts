@@ -8,9 +8,9 @@ export function silenceText(
   timeText: (ms: number) => string,
 ): string {
   const [, shard] = /\/signalman-shard-(.*)/.exec(lease) ?? [];
-  const who = shard === undefined ? "Signalman" : `Signalman's shard ${shard}`;
-  const shown = gitRepos === "" ? "What follows" : `What is shown of ${gitRepos}`;
-  if (lastSeenMs === null) return `${who} is not running: its Lease ${lease} is gone. ${shown} may be out of date.`;
+  const who = shard === undefined ? "Signalman" : `Signalman shard ${shard}`;
+  const shown = gitRepos === "" ? "The data below" : `The data for ${gitRepos}`;
+  if (lastSeenMs === null) return `${who} is not running: its Lease ${lease} does not exist. ${shown} may be out of date.`;
   const since = `${timeText(lastSeenMs)}, ${duration(now - lastSeenMs)} ago`;
-  return `${who} has not been seen since ${since}. ${shown} is the state of that time, and may be out of date.`;
+  return `${who} was last seen at ${since}. ${shown} is from that time and may be out of date.`;
 }

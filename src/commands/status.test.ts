@@ -33,12 +33,12 @@ describe("the table of apps and stages", () => {
   test("has trouble first, and needs only one list of each kind", async () => {
     const { shown, api } = await historyTerminal(everything);
     expect(await shown(status, "-n", "fleet-default")).toMatchInlineSnapshot(`
-      "APP   STAGE    RUNS     SINCE       STATE           GATE         TITLE
-      pay   -        78b3ba1  11 h ago    failed 3ae9238  -            Rename web
+      "APP   STAGE    RUNNING  SINCE       STATE           GATE                  TITLE
+      pay   -        78b3ba1  11 h ago    failed 3ae9238  -                     Rename web
         for 29 min: 1/3 clusters failed: c1: spec.selector: field is immutable
-        with Rename web
-      shop  staging  224f844  89 min ago  deployed        31 min left  Add wish lists
-      shop  prod     6ee34ae  3 h ago     deployed        -            Revert "Cache prices""
+        change: Rename web
+      shop  staging  224f844  89 min ago  deployed        soaking, 31 min left  Add wish lists
+      shop  prod     6ee34ae  3 h ago     deployed        -                     Revert "Cache prices""
     `);
     const lists = ["clusters", "gitrepos", "helmops", "rollouthistories"].map((it) => `fleet-default/${it}`);
     expect(api.requests.map((it) => /namespaces\/([^?]*)/.exec(it.path)?.[1] ?? "").sort()).toEqual(lists);
@@ -63,23 +63,23 @@ describe("the table of apps and stages", () => {
       sampleHistory({ gitRepo: "old", running: undefined, current: { ...current, state: "removed" } }),
     ]);
     expect(await shown(status)).toMatchInlineSnapshot(`
-      "APP   STAGE    RUNS       SINCE          STATE              TITLE
-      new   -        not known  -              failed 3ae9238     Change 13 (#13)
+      "APP   STAGE    RUNNING  SINCE          STATE              TITLE
+      new   -        unknown  -              failed 3ae9238     Change 13 (#13)
         for 29 min: 1/3 clusters failed: c1: Deployment.apps "web": spec.selector: field is immutable
-        with Change 13 (#13)
-      cart  staging  78b3ba1    11 h ago       deploying 3ae9238  Change 13 (#13)
+        change: Change 13 (#13)
+      cart  staging  78b3ba1  11 h ago       deploying 3ae9238  Change 13 (#13)
         for 30 min: Change 13 (#13)
-      cart  prod     0f98b1f    over 12 h ago  deployed           Change 1 (#1)
-      old   -        nothing    -              removed
+      cart  prod     0f98b1f  over 12 h ago  deployed           Change 1 (#1)
+      old   -        none     -              removed
         for 11 h"
     `);
     expect(await shown(status, "cart-prod")).toMatchInlineSnapshot(`
-      "APP   STAGE    RUNS     SINCE          STATE              TITLE
+      "APP   STAGE    RUNNING  SINCE          STATE              TITLE
       cart  staging  78b3ba1  11 h ago       deploying 3ae9238  Change 13 (#13)
         for 30 min: Change 13 (#13)
       cart  prod     0f98b1f  over 12 h ago  deployed           Change 1 (#1)
 
-      staging has, and prod lacks:
+      prod is 1 change behind staging:
         #2 Change 2"
     `);
   });
@@ -131,16 +131,16 @@ test("without -n, the table names the namespaces, and a reader who may not list 
   const fault = { kind: "status", code: 403, reason: "Forbidden", message: "forbidden" } as const;
   api.faults.add({ fault, when: (it) => !it.path.includes("/namespaces/") });
   expect(await shown(status, "--context", "team")).toMatch(/^APP .*\nblog .*$/);
-  expect(await shown(status, "-A")).toMatch(/name one with -n.*\nexit 1$/);
+  expect(await shown(status, "-A")).toMatch(/specify one with -n.*\nexit 1$/);
 });
 
 test("history finds the fleet if the namespace of the context has none, unless -n names it", async () => {
   const { shown, api } = await historyTerminal(stagedHistories);
   expect(await shown(history, "shop", "--context", "team")).toBe(await shown(history, "shop"));
-  expect(await shown(history, "-n", "team-a")).toContain("the namespace team-a has no history");
+  expect(await shown(history, "-n", "team-a")).toContain("the namespace team-a has no rollout history");
   const fault = { kind: "status", code: 403, reason: "Forbidden", message: "forbidden" } as const;
   api.faults.add({ fault, when: (it) => !it.path.includes("/namespaces/") });
-  expect(await shown(history, "--context", "team")).toContain("the namespace team-a has no history");
+  expect(await shown(history, "--context", "team")).toContain("the namespace team-a has no rollout history");
 });
 
 test("history stays in the namespace of the context if that has one", async () => {
@@ -153,15 +153,15 @@ describe("where a change is", () => {
     const { shown } = await historyTerminal(everything);
     expect(await shown(status, "-A", "--pull-request", "12")).toMatchInlineSnapshot(`
       "github.com/acme/shop #12 Add wish lists
-      APP   STAGE    STATE    SINCE       DETAIL
-      shop  staging  runs     89 min ago  came with 224f844
-      shop  prod     not yet  -           the stage runs 6ee34ae
+      APP   STAGE    STATE             SINCE       DETAIL
+      shop  staging  deployed          89 min ago  in rollout 224f844
+      shop  prod     not deployed yet  -           the stage is running 6ee34ae
       Same for all: NAMESPACE fleet-default
       This change is not known to affect the repository's other app.
 
       gitlab.example.com/team/web/blog !12 Blog
-      NAMESPACE  APP   STATE  SINCE       DETAIL
-      team-a     blog  runs   10 min ago  came with e1107ea"
+      NAMESPACE  APP   STATE     SINCE       DETAIL
+      team-a     blog  deployed  10 min ago  in rollout e1107ea"
     `);
   });
 
@@ -175,21 +175,21 @@ describe("where a change is", () => {
       APP   STAGE    STATE
       shop  staging  reverted
       shop  prod     reverted
-      Same for all: SINCE 3 h ago, DETAIL with 6ee34ae
+      Same for all: SINCE 3 h ago, DETAIL in rollout 6ee34ae
       This change is not known to affect the repository's other app.
 
       github.com/acme/shop #13 Rename web
       APP  STATE   SINCE       DETAIL
-      pay  failed  29 min ago  with 3ae9238; 1/3 clusters failed: c1: spec.selector: field is immutable
+      pay  failed  29 min ago  in rollout 3ae9238; 1/3 clusters failed: c1: spec.selector: field is
+                               immutable
       This change is not known to affect the repository's other app.
 
-      #7: not known. No rollout since 2026-11-02 10:00:00 UTC lists this change.
-      It may be older than the history, not be deployed yet, or have changed nothing.
+      #7: unknown. No rollout since 2026-11-02 10:00:00 UTC includes this change.
+      It is older than the history, is not deployed yet, or made no changes.
 
-      abcdef0: not known. No rollout since 2026-11-02 10:00:00 UTC lists this change.
-      It may be older than the history, not be deployed yet, have changed nothing, or have come with a
-        later commit.
-      For a commit of a pull request, use --pull-request."
+      abcdef0: unknown. No rollout since 2026-11-02 10:00:00 UTC includes this change.
+      It is older than the history, is not deployed yet, made no changes, or was part of a later rollout.
+      If the commit belongs to a pull request, use --pull-request."
     `);
   });
 
@@ -236,8 +236,9 @@ describe("where a change is", () => {
     ]);
     expect(await shown(status, "helmop/db", "--commit", "1.2.1")).toMatchInlineSnapshot(`
       "oci://example.com/db 1.2.1
-      APP        STATE  SINCE     DETAIL
-      helmop/db  ran    12 h ago  a later commit may have undone it; the stage runs 1.2.10"
+      APP        STATE                    SINCE     DETAIL
+      helmop/db  deployed, changed since  12 h ago  a later commit may have undone it; the stage is
+                                                    running 1.2.10"
     `);
   });
 });
@@ -260,7 +261,7 @@ test("wrong usage says what is allowed, and asks no cluster", async () => {
     exit 2
     signalman status: --commit "main" is neither 4 to 64 characters of a SHA, the URL of a commit, nor the version of a chart. Use "git rev-parse" to resolve a branch or a tag. [InvalidSetting]
     exit 2
-    signalman status: --pull-request and --commit are both given. Keep one. [SettingConflict]
+    signalman status: --pull-request and --commit cannot be used together. Remove one of them. [SettingConflict]
     exit 2
     signalman status: --output "yaml" is not one of text, wide, json. [InvalidSetting]
     exit 2

@@ -16,7 +16,8 @@ import type { Apps } from "./status/apps-json.ts";
 export const statusQuestion: Question = ({ askedPullRequest, askedCommit, askedCluster }, view) => {
   const flags = { "--pull-request": askedPullRequest, "--commit": askedCommit, "--cluster": askedCluster || null };
   const [one, other] = Object.entries(flags).flatMap(([flag, value]) => (value === null ? [] : flag));
-  if (other !== undefined) return { code: "SettingConflict", message: `${one} and ${other} are both given. Keep one.` };
+  if (other !== undefined)
+    return { code: "SettingConflict", message: `${one} and ${other} cannot be used together. Remove one of them.` };
   const asked = askedPullRequest ?? askedCommit;
   return ({ all, named, cluster, present }: Found) => {
     const gitRepoApps = presentAppsOf(all, present);
@@ -33,8 +34,8 @@ export const statusQuestion: Question = ({ askedPullRequest, askedCommit, askedC
       return clusterAnswer({ shown: apps, wholes: contentsOf(wholes, cluster, present).apps }, { cluster, unlistedCount }, view);
     const meant = nearest(cluster, clusterNamesOf(shown));
     const remedy =
-      meant === null ? "Its GitRepos may be in another namespace (use -A), or have no history." : `Did you mean ${meant}?`;
-    return `no history names the cluster ${cluster}. ${remedy}`;
+      meant === null ? "Its GitRepos may be in another namespace (use -A) or may have no history." : `Did you mean ${meant}?`;
+    return `no history includes the cluster ${cluster}. ${remedy}`;
   };
 };
 

@@ -1,3 +1,6 @@
+import type { StageState } from "../../core/history/questions/apps.ts";
+import { stateNames } from "../../core/history/questions/state-names.ts";
+
 /** The periods that an app's view can show, in milliseconds. */
 export const periods = { "24h": 86_400_000, "7d": 604_800_000, "30d": 2_592_000_000 } as const;
 
@@ -40,6 +43,6 @@ export function linkTo(address: Address): string {
 }
 
 /** The words by which `find` matches a stage's state. */
-export function searchWordsOf(state: string): string {
-  return state === "unready" ? "not ready" : state === "behind" ? "not up to date" : state;
+export function searchWordsOf(state: StageState): string {
+  return stateNames[state];
 }

@@ -75,5 +75,5 @@ test("a defect is logged, and not shown", async () => {
 
 test("a port that is taken gives the remedy", async () => {
   const port = Number(new URL((await started()).url).port);
-  await expect(started("127.0.0.1", port)).rejects.toThrow(/EADDRINUSE.*--port; 0 takes a free one/);
+  await expect(started("127.0.0.1", port)).rejects.toThrow(/EADDRINUSE.*--port to another port, or to 0 for any free port/);
 });

@@ -45,7 +45,9 @@ export async function startBoardServer(options: BoardServerOptions): Promise<Boa
   const { host, port } = options;
   const server = await listen(createServer(), options).catch((error: NodeJS.ErrnoException) => {
     const isOfPort = error.code === "EADDRINUSE" || error.code === "EACCES";
-    const remedy = isOfPort ? "Name another port with --port; 0 takes a free one." : "Give --host an address of this machine.";
+    const remedy = isOfPort
+      ? "Set --port to another port, or to 0 for any free port."
+      : "Set --host to an IP address of this machine.";
     throw new Error(`cannot listen on port ${port} of ${host} (${error.code ?? error.message}). ${remedy}`, { cause: error });
   });
   const { address } = server.address() as { address: string };
@@ -53,7 +55,7 @@ export async function startBoardServer(options: BoardServerOptions): Promise<Boa
   server.on("request", (request: IncomingMessage, response: ServerResponse) => {
     answer(request, response, { ...options, isLocal }).catch((error: unknown) => {
       options.onError(error);
-      end(response, 500, "The board failed to answer. Its log says why.");
+      end(response, 500, "Internal server error. See the board's log for details.");
     });
   });
   return { url: `${urlOf(server)}/`, isLocal, close: () => closed(server) };
@@ -67,9 +69,9 @@ async function answer(
   for (const [name, value] of Object.entries(securityHeaders)) response.setHeader(name, value);
   // Another host name may belong to another site (DNS rebinding), whose pages must not read with the user's kubeconfig.
   if (isLocal && !localHost.test(request.headers.host ?? ""))
-    return end(response, 421, "This board answers only to the names localhost and 127.0.0.1. Open it by one of them.");
+    return end(response, 421, "This board only accepts the host names localhost and 127.0.0.1. Use one of them in the URL.");
   if (request.method !== "GET" && request.method !== "HEAD")
-    return end(response.setHeader("allow", "GET, HEAD"), 405, "The board only reads.");
+    return end(response.setHeader("allow", "GET, HEAD"), 405, "The board is read-only.");
   const [, path = "", query = ""] = /^([^?]*)(.*)$/s.exec(request.url ?? "") ?? [];
   const name = path.slice(path.lastIndexOf("/") + 1) || "index.html";
   if (name === "healthz") return end(response, 200, "ok");
@@ -80,7 +82,7 @@ async function answer(
     return await send(request, response, { name, text: JSON.stringify(await question(new URLSearchParams(query))) });
   // A prefix needs its last slash, or the page's relative addresses would leave it.
   if (/^[\w-]+$/.test(name)) return end(response.setHeader("location", `./${name}/${query}`), 302, "");
-  end(response, 404, "There is nothing here.");
+  end(response, 404, "Not found.");
 }
 
 /** The page asks every few seconds, so an answer that it has already is not sent again. */

@@ -31,7 +31,7 @@ export function caveatsOf(stage: Stage): readonly string[] {
 
 function leftOutText(stage: Stage): string {
   const names = leftOutOf(stage);
-  return names.length === 0 ? "" : `Left out, and may run an older commit: ${listNames(names, names.length)}`;
+  return names.length === 0 ? "" : `Excluded clusters, which may be running an older commit: ${listNames(names, names.length)}`;
 }
 
 /** A GitRepo can be stuck while each of its bundles runs an older commit well. A block is shown above the apps instead. */

@@ -130,7 +130,7 @@ export class FollowedHistories {
     }
     if (this.#reflector.stats.lists === 0 || this.#isCurrent()) return "";
     return this.#watchProblem?.code === "KubernetesForbidden"
-      ? "the kubeconfig may list rollouthistories, but not watch them. Ask the cluster admin for the role signalman-viewer."
-      : "the connection to the cluster was lost. The cluster answers again, and the board catches up within 30 s.";
+      ? "the kubeconfig has permission to list rollouthistories, but not to watch them. Ask the cluster admin for the role signalman-viewer."
+      : "the connection to the cluster was lost. The cluster is reachable again, and the board will update within 30 s.";
   }
 }

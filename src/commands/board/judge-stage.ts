@@ -43,7 +43,7 @@ export async function judgeStage(
     .filter((it) => it.target === target);
   if (own.length === 0 && target !== "")
     return {
-      problem: ["Not shown: no Notification that can be read says which clusters this target has.", ...remarks].join(" "),
+      problem: ["Cannot show clusters: no readable Notification defines this target.", ...remarks].join(" "),
     };
   const verdict = worstOf(verdictsOf(own, snapshot));
   const bundles = [history.bundle, ...(history.bundles ?? []).map((it) => it.bundle)];

@@ -23,12 +23,12 @@ export class LiveClusters {
     const key = JSON.stringify([history.namespace, history.gitRepo, history.target]);
     const known = this.#answers.get(key);
     if (known !== undefined) return known.answer;
-    const forbidden = "The clusters are shown to readers who may list Fleet's objects. Ask the cluster admin for that right.";
+    const forbidden = "Viewing clusters requires permission to list Fleet resources. Ask the cluster admin for access.";
     // The first view must not wait for the judge and the Notifications' libraries to load.
     const answer = import("./judge-stage.ts")
       .then((it) => it.judgeStage(history, this.#options))
       .catch((error: unknown) => ({
-        problem: `Not shown: ${clusterProblem(error, { forbidden })}`,
+        problem: `Cannot show clusters: ${clusterProblem(error, { forbidden })}`,
       }));
     const entry = { answer, untilMs: Infinity };
     this.#answers.set(key, entry);

@@ -59,8 +59,8 @@ export function choiceAmong(found: readonly AddressedApp[], address: Address): N
   );
   const text =
     found.length > choicesMax
-      ? `These are the first of ${found.length}. Put a namespace before the name.`
-      : "The name fits each of these.";
+      ? `Showing the first ${choicesMax} of ${found.length} matches. Use NAMESPACE/NAME to narrow the search.`
+      : "Several apps match this name.";
   return { kind: "nothing", title: `Which ${address.app} do you mean?`, text, choices };
 }
 
@@ -69,8 +69,8 @@ export function noApp(asked: string, apps: readonly App[]): NothingView {
   const meant = nearest(asked.slice(0, 400), known);
   return {
     kind: "nothing",
-    title: `No history of ${asked}`,
-    text: "The board knows no app or GitRepo of this name. It may read another namespace (start it with -n or -A), or no Notification keeps that history.",
+    title: `No history for ${asked}`,
+    text: "No app or GitRepo with this name was found. Either it is in another namespace (start the board with -n or -A), or no Notification records its history.",
     link: meant === null ? { text: "All apps", address: {} } : { text: `Did you mean ${meant}?`, address: { app: meant } },
   };
 }

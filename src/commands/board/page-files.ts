@@ -25,7 +25,7 @@ export async function loadPageFiles(): Promise<PageFiles> {
     output: { format: "esm", minify: true, comments: false },
   });
   const [missing] = output[0].imports;
-  if (missing !== undefined) throw new Error(`the page needs the package ${missing}, which is not installed. Run npm ci.`);
+  if (missing !== undefined) throw new Error(`the page requires the package ${missing}, which is not installed. Run npm ci.`);
   const read = async (...names: string[]) =>
     (await Promise.all(names.map((it) => readFile(join(folder, it), "utf8")))).join("\n");
   const texts = {

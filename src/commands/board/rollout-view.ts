@@ -19,8 +19,8 @@ export function rolloutView(own: PageStage, address: Address, led: readonly Page
   if (found === null) {
     return {
       kind: "nothing",
-      title: `No rollout of ${shortSha(address.commit ?? "")} is known`,
-      text: "The commit changed nothing here, went out with a later one, has not reached Fleet yet, or lies before the history.",
+      title: `No rollout found for ${shortSha(address.commit ?? "")}`,
+      text: "The commit made no changes in this stage, was deployed with a later commit, has not been picked up by Fleet yet, or is older than the history.",
       link: { text: `All rollouts of ${name}`, address: appAddressOf(history) },
     };
   }

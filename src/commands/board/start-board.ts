@@ -54,7 +54,7 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
       const { app, target = "" } = readAddress(query);
       // The board shows nothing outside of its namespace, even if the kubeconfig may read more.
       const history = histories.all.find((it) => gitRepoOf(it) === app && it.target === target);
-      return history === undefined ? { problem: "The board has no history of this stage." } : await clusters.of(history);
+      return history === undefined ? { problem: "The board has no history for this stage." } : await clusters.of(history);
     },
   };
   try {

@@ -141,10 +141,10 @@ describe("the link of a status", () => {
   });
 
   test.each([
-    [{ app, commit: sampleCommit(7) }, /^No rollout of \w{7} is known$/, { app }],
-    [{ app, target: "prod", commit: sampleCommit(1) }, /target is not known/, { app }],
-    [{ app: "fleet-default/shpo" }, /^No history of/, { app }],
-    [{ app: "???" }, /^No history of/, {}],
+    [{ app, commit: sampleCommit(7) }, /^No rollout found for \w{7}$/, { app }],
+    [{ app, target: "prod", commit: sampleCommit(1) }, /Target not found/, { app }],
+    [{ app: "fleet-default/shpo" }, /^No history for/, { app }],
+    [{ app: "???" }, /^No history for/, {}],
   ])("says what is not known, and where to go on: %j", (address, title, onward) => {
     const view = shown(address, history);
     expect(view.kind === "nothing" && [view.title, view.link?.address]).toEqual([expect.stringMatching(title), onward]);
@@ -176,7 +176,7 @@ describe("a name without its namespace", () => {
 
   test("is said to be unknown", () => {
     expect(shown({ app: "baskte" }, ...histories)).toMatchObject({
-      title: "No history of baskte",
+      title: "No history for baskte",
       link: { address: { app: "basket" } },
     });
   });

@@ -52,9 +52,9 @@ export function viewAt(address: Address, known: Known): View {
     const led = address.target === undefined && stages.includes(stage) ? stages : [stage];
     return rolloutView(onPage(stage), address, led.map(onPage));
   }
-  const target = address.target === undefined ? "the clusters outside of its targets" : `a target named ${address.target}`;
+  const target = address.target === undefined ? "clusters outside its targets" : `a target named ${address.target}`;
   const link = { text: `All rollouts of ${app.name}`, address: { app: address.app, bundle: address.bundle } };
-  return { kind: "nothing", title: "This target is not known", text: `${address.app} has no history of ${target}.`, link };
+  return { kind: "nothing", title: "Target not found", text: `${address.app} has no history for ${target}.`, link };
 }
 
 /**

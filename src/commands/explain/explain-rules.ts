@@ -83,7 +83,7 @@ function resolved(
   const ungranted = grants.length === 0 ? doubtsWithoutGrant(valid) : [];
   const isSelecting = (it: Notification) => compileMatcher(it)(gitRepo);
   const lacksGrant = grants.length === 0 && !repositoryPolicy([])(gitRepo) && rules.some(needsGrant);
-  const grantRemark = `Statuses, comments and deployments of namespace ${gitRepo.namespace} work only if "signalman run" has a --repository-policy for it. Pass the same flag to explain to check this.`;
+  const grantRemark = `Statuses, comments and deployments for namespace ${gitRepo.namespace} are only sent if "signalman run" has a --repository-policy for it. Pass the same flag to explain to check this.`;
   return {
     gitRepo,
     rules: rules.map((rule) => {

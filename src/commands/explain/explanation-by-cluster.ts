@@ -2,7 +2,7 @@ import { errorLine } from "../../core/message/errors/error-text.ts";
 import type { ClusterVerdict } from "../../core/verdict/clusters/count-clusters.ts";
 import { remedyAdvice, remedyPlace } from "../../core/verdict/failures/remedies.ts";
 import type { Reason, Remedy } from "../../core/verdict/rollout.ts";
-import { countsOf, type Explained, isInFailure, reasonLine, unreadable, verdict } from "./explanation.ts";
+import { type Explained, isInFailure, reasonLine, stateLine, unreadable } from "./explanation.ts";
 import type { Verdict } from "./verdicts.ts";
 import { causeAbout, causeText } from "../../core/message/sentences/cause-text.ts";
 import { readCause } from "../../core/released/cause.ts";
@@ -45,12 +45,12 @@ export function explanationByCluster(
   const others = waitingFor.filter((it) => !names.has(it.cluster) && !isInFailure(it, failure));
   const notes = [
     ...unreadable(rollout, now).map((it) => it.trim()),
-    ...(failure?.clusters.length === 0 ? [`Because: ${because}`] : []),
-    ...others.map((it) => `Waits: ${textOf(it)}`),
+    ...(failure?.clusters.length === 0 ? [`Cause: ${because}`] : []),
+    ...others.map((it) => `Waiting for: ${textOf(it)}`),
   ];
   return {
     commit: key.commit,
-    verdict: `${verdict(rollout, { ...known, hasRun })}; clusters: ${countsOf(rollout)}`,
+    verdict: stateLine(rollout, { ...known, hasRun }),
     notes,
     remedies: (rollout.remedies ?? []).map((it) => ({ ...it, advice: remedyAdvice, place: remedyPlace(it, gitRepo.name) })),
     clusters,

@@ -14,10 +14,10 @@ describe("the hint about missing history", () => {
   test("appears if only history is missing and run stored none", () => {
     expect(explanation(waiting("JobNotSeen"), { now: 60_000, isRemembered: false, hasRun: false })).toMatchInlineSnapshot(`
       "fleet-default/shop  4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f
-        not deployed yet; clusters: 1/3 ready, 2 updating; since 60 s
-        waits for (A: Fleet, B: a bundle, C: a cluster):
+        not deployed yet; 1 of 3 clusters ready, 2 updating; rollout started 60 s ago
+        waiting for (A: Fleet, B: a bundle, C: a cluster):
           A  the Job that applies the commit was not seen to end (for 60 s)
-        This needs the rollout's history, and "signalman run" has stored none. Try again after it has watched the rollout.
+        "signalman run" has no stored state for this rollout yet. Try again after it has observed the rollout.
       "
     `);
   });
@@ -27,7 +27,7 @@ describe("the hint about missing history", () => {
     ["something else is missing as well", waiting("JobNotSeen", "WaitApplied"), false],
     ["it is deployed", sampleRollout(commit, "ready"), false],
   ])("not where %s", (_, rollout, isRemembered) => {
-    expect(explanation(rollout, { now: 60_000, isRemembered, hasRun: false })).not.toContain("needs the rollout's history");
+    expect(explanation(rollout, { now: 60_000, isRemembered, hasRun: false })).not.toContain("no stored state");
   });
 });
 
@@ -37,9 +37,9 @@ test("a HelmOp without a version says what it lacks, in words of charts", () => 
   const rollout = sampleRollout("", "deploying", { gitRepo, waitingFor: [reason("JobNotSeen")] });
   expect(explanation(rollout, { now: 60_000, isRemembered: true, hasRun: false })).toMatchInlineSnapshot(`
     "fleet-default/helmop/shop  (no version yet)
-      Fleet cannot read the repository, and sees no new versions: Fleet has found no version of the chart. Set spec.helm.version, or see the HelmOp's status
-      not deployed yet; clusters: 1/3 ready, 2 updating; since 60 s
-      waits for (A: Fleet, B: a bundle, C: a cluster):
+      Fleet cannot read the repository to detect new versions: Fleet has found no version of the chart. Set spec.helm.version, or see the HelmOp's status
+      not deployed yet; 1 of 3 clusters ready, 2 updating; rollout started 60 s ago
+      waiting for (A: Fleet, B: a bundle, C: a cluster):
         A  Fleet has made no Bundle with the version (for 60 s)
     "
   `);
@@ -67,8 +67,16 @@ describe("what a person reads", () => {
     const drifted = { waitingFor: [on("Modified", { message: "ConfigMap shop/web differs in data.color" })] };
     expect(say(drifted, "deploying", true)).toContain("deployed, then changed outside git;");
     expect(say(drifted)).toContain("not deployed yet;");
-    expect(say({ waitingFor: [on("NotReady")] }, "failed", true)).toContain("deployed, and failed since;");
+    expect(say({ waitingFor: [on("NotReady")] }, "failed", true)).toContain("degraded;");
     expect(say({ waitingFor: [on("NotReady")] })).toContain("not deployed yet;");
+  });
+
+  test("a failure counts the failed clusters, and any other state the ready ones", () => {
+    const clusters = { ...sampleRollout(commit, "failed").clusters, total: 3, ready: 1, updating: 0, failed: 2 };
+    expect(say({ clusters }, "failed")).toContain("  failed on 2 of 3 clusters, 1 ready; rollout started 60 min ago\n");
+    expect(say({ clusters }, "failed", true)).toContain("  degraded on 2 of 3 clusters, 1 ready;");
+    const drifted = { clusters, waitingFor: [on("Modified")] };
+    expect(say(drifted, "failed", true)).toContain("; 1 of 3 clusters ready, 2 failed;");
   });
 
   test("an error is printed once, and an unknown duration is omitted", () => {

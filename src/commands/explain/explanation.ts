@@ -25,36 +25,34 @@ export function explanations(verdicts: readonly Verdict[], known: Omit<Explained
   const byText = Map.groupBy(verdicts, ({ rollout, hasRun }) => explanation(rollout, { ...known, hasRun }));
   const paragraphs = [...byText].map(([text, same]) => {
     const names = namesIn(same);
-    return names.length === namesIn(verdicts).length ? text : `${text}  judged by ${names.join(", ")}\n`;
+    return names.length === namesIn(verdicts).length ? text : `${text}  according to ${names.join(", ")}\n`;
   });
   return paragraphs.join("\n");
 }
 
 /**
  * The judgement as text: the verdict, the cluster counts, and each unmet condition with its part of the rule. A failure is not
- * repeated under "waits for".
+ * repeated under "waiting for".
  */
 export function explanation(rollout: Rollout, explained: Explained): string {
   const { gitRepo, target, key, failure, waitingFor, startedMs } = rollout;
   const { now } = explained;
-  const since = startedMs < now ? `; since ${duration(now - startedMs)}` : "";
+  const since = startedMs < now ? `; rollout started ${duration(now - startedMs)} ago` : "";
   const subject = `${gitRepo.namespace}/${gitRepo.name}${target === "" ? "" : ` (${target})`}`;
   const lines = [
     `${subject}  ${key.commit === "" ? `(no ${termsOf(gitRepo.name).commit} yet)` : key.commit}`,
     ...unreadable(rollout, now),
-    `  ${verdict(rollout, explained)}; clusters: ${countsOf(rollout)}${since}`,
+    `  ${stateLine(rollout, explained)}${since}`,
   ];
   const failed = failure?.clusters ?? [];
-  if (failure !== null && failed.length === 0) lines.push(`  because: ${errorLine(failure.message)}`);
+  if (failure !== null && failed.length === 0) lines.push(`  cause: ${errorLine(failure.message)}`);
   for (const it of failed) lines.push(`    ${it.bundle} on ${it.cluster}: ${errorLine(it.message)}`);
   const others = waitingFor.filter((it) => !isInFailure(it, failure));
-  if (others.length > 0) lines.push("  waits for (A: Fleet, B: a bundle, C: a cluster):");
+  if (others.length > 0) lines.push("  waiting for (A: Fleet, B: a bundle, C: a cluster):");
   for (const reason of others) lines.push(`    ${reasonCodes[reason.code].part}  ${reasonLine(reason, gitRepo, now)}`);
   if (rollout.workloadUrl !== undefined) lines.push(`  in Rancher: ${rollout.workloadUrl}`);
   if (lacksOnlyProof(rollout, explained)) {
-    lines.push(
-      `  This needs the rollout's history, and "signalman run" has stored none. Try again after it has watched the rollout.`,
-    );
+    lines.push(`  "signalman run" has no stored state for this rollout yet. Try again after it has observed the rollout.`);
   }
   return `${[...lines, ...remedyLines(rollout)].join("\n")}\n`;
 }
@@ -70,7 +68,7 @@ function remedyLines({ remedies, gitRepo }: Rollout): readonly string[] {
 export function unreadable({ gitRepo: { name, gitPolling, gitPollingMs } }: Rollout, now: number): readonly string[] {
   if (gitPolling?.status !== "False") return [];
   const since = gitPollingMs === 0 ? "" : ` (for ${duration(now - gitPollingMs)})`;
-  const detail = `Fleet cannot read the repository, and sees no new ${termsOf(name).commit}s`;
+  const detail = `Fleet cannot read the repository to detect new ${termsOf(name).commit}s`;
   return [`  ${detail}: ${errorLine(gitPolling.message)}${since}`];
 }
 
@@ -83,20 +81,31 @@ function lacksOnlyProof({ waitingFor }: Rollout, { isRemembered }: Pick<Explaine
   return !isRemembered && waitingFor.length > 0 && waitingFor.every((it) => reasonCodes[it.code].work === "proof");
 }
 
-export function verdict(rollout: Rollout, explained: Explained): string {
-  const { phase, waitingFor } = rollout;
+/** The state with the cluster counts: "failed on 2 of 3 clusters, 1 ready", or "deployed; 3 of 3 clusters ready". */
+export function stateLine(rollout: Rollout, explained: Explained): string {
+  const { phase, clusters } = rollout;
+  const state = verdict(rollout, explained);
+  const isFailureCounted = phase === "failed" && clusters.failed > 0 && !hasOnlyDrifted(rollout, explained);
+  const first = isFailureCounted ? "failed" : "ready";
+  const share = `${clusters[first]} of ${clusters.total} ${clusters.total === 1 ? "cluster" : "clusters"}`;
+  const others = (["ready", "updating", "failed", "offline", "paused"] as const).filter((it) => it !== first && clusters[it] > 0);
+  const opening = isFailureCounted ? `${state} on ${share}` : `${state}; ${share} ready`;
+  return [opening, ...others.map((it) => `${clusters[it]} ${it}`)].join(", ");
+}
+
+function verdict(rollout: Rollout, explained: Explained): string {
+  const { phase } = rollout;
   const { hasRun } = explained;
   if (phase === "ready") return "deployed";
-  if (isUnconfirmed(rollout, explained)) return "ready; cannot be confirmed without Signalman";
-  const hasDrifted = waitingFor.length > 0 && waitingFor.every((it) => it.code === "Modified");
-  if (hasDrifted && (hasRun ?? phase !== "failed")) return `deployed, then ${lowered(verdictWords.edited.label)}`;
-  if (hasRun === true) return phase === "failed" ? "deployed, and failed since" : "deployed, but currently unhealthy";
+  if (isUnconfirmed(rollout, explained)) return "ready, but not confirmed by Signalman";
+  if (hasOnlyDrifted(rollout, explained)) return `deployed, then ${lowered(verdictWords.edited.label)}`;
+  if (hasRun === true) return phase === "failed" ? "degraded" : "deployed, but currently unhealthy";
   return phase === "failed" ? "failed" : "not deployed yet";
 }
 
-export function countsOf({ clusters }: Rollout): string {
-  const others = (["updating", "failed", "offline", "paused"] as const).filter((it) => clusters[it] > 0);
-  return [`${clusters.ready}/${clusters.total} ready`, ...others.map((it) => `${clusters[it]} ${it}`)].join(", ");
+/** True if the commit was deployed, and the only problem is that its resources were modified afterwards. */
+function hasOnlyDrifted({ phase, waitingFor }: Rollout, { hasRun }: Explained): boolean {
+  return waitingFor.length > 0 && waitingFor.every((it) => it.code === "Modified") && (hasRun ?? phase !== "failed");
 }
 
 export function isInFailure({ bundle, cluster, message }: Reason, failure: Rollout["failure"]): boolean {

@@ -48,7 +48,7 @@ export async function readWorkloads(
 function withoutAccess({ gitRepo, bundleDeployments }: GitRepoView, { workspaces, covers }: WorkloadAccess): readonly string[] {
   const all = new Set([gitRepo.namespace, ...Array.from(bundleDeployments.values(), (it) => it.clusterNamespace)]);
   const unnamed = covers === undefined ? [] : [...all].filter((it) => !workspaces.includes(it));
-  return unnamed.map((it) => `The workloads of workspace ${it} are not read. To allow it, add --workload-workspace=${it}.`);
+  return unnamed.map((it) => `Workloads in workspace ${it} are not read. To read them, add --workload-workspace=${it}.`);
 }
 
 function remarkOn({ cluster, deployment }: WorkloadRead, { problem, images = [] }: WorkloadAnswer): string {

@@ -16,7 +16,7 @@ export async function rulesInForce(
     return { rules: rules.map((it) => it.rule).filter((it) => !it.suspended), remarks: [], stageSources };
   } catch (error) {
     if (!(error instanceof KubernetesError)) throw error;
-    const remark = `This is judged without targets and with the default settings, because the Notifications cannot be read: ${clusterProblem(error)}`;
+    const remark = `This result uses the default settings and no targets, because the Notifications cannot be read: ${clusterProblem(error)}`;
     return { rules: [], remarks: error.reason === "KindMissing" ? [] : [remark] };
   }
 }

@@ -19,22 +19,25 @@ export function rulesText({ gitRepo, rules, problems, fallbacks, notSelecting, r
   const except = rules.some((it) => it.rule.isFinal) ? ", except for final destinations" : "";
   const muted = suspended ? `\n  muted${except}: its annotation signalman.dev/suspend is "true"` : "";
   const isHelmOp = sourceKindOf(name) === "HelmOp";
-  const alone = isHelmOp ? "\n  webhooks only: a chart has no commit" : "";
+  const alone = isHelmOp ? "\n  webhooks only: a HelmOp has no commits" : "";
   const count = rules.length === 1 ? "1 rule" : `${rules.length} rules`;
-  const opening = `${namespace}/${name}: ${rules.length === 0 ? "no Notification sends anything for it" : count}${alone}${muted}\n`;
+  const opening = `${namespace}/${name}: ${rules.length === 0 ? "no Notification applies" : count}${alone}${muted}\n`;
   const blocking = problems.filter(({ problem }) => !fallbacks.some((it) => it.problems.includes(problem)));
   return [
     opening,
     ...rules.map(ruleText),
-    ...section("Not sent, because something is wrong", blocking.map(problemLine)),
+    ...section("Not sent because of errors", blocking.map(problemLine)),
     ...fallbacks.flatMap(({ notification, generation, problems }) =>
       section(
-        `An invalid edit is ignored, and generation ${generation} stays in effect`,
+        `Invalid edit ignored (generation ${generation} remains in effect)`,
         problems.map((problem) => problemLine({ notification, problem })),
       ),
     ),
-    ...section(`Not about this ${isHelmOp ? "HelmOp (spec.helmOps)" : "GitRepo (spec.gitRepos)"}`, notSelecting.map(nameOf)),
-    ...section("Not known", remarks),
+    ...section(
+      `Notifications that do not select this ${isHelmOp ? "HelmOp (spec.helmOps)" : "GitRepo (spec.gitRepos)"}`,
+      notSelecting.map(nameOf),
+    ),
+    ...section("Not verified", remarks),
   ].join("\n");
 }
 
@@ -46,7 +49,7 @@ function ruleText({ rule, traced }: ExplainedRule): string {
   const defaults = traced.fields.filter((it) => it.from === null).map((it) => `${formatPath(it.field)} ${shownValue(it.value)}`);
   const lines = [
     ...originLines(traced, (it) => [cut(shownValue(it.value), valueMax)]),
-    ...(defaults.length === 0 ? [] : [`by default: ${defaults.join("; ")}`]),
+    ...(defaults.length === 0 ? [] : [`defaults: ${defaults.join("; ")}`]),
     ...notInheritedLines(traced),
   ];
   return `${ruleTitle(rule, ` (${rule.config.type})`)}\n${lines.map((it) => `  ${it}\n`).join("")}`;

@@ -29,5 +29,5 @@ export function silentClustersIn(view: GitRepoView, now: number): readonly Silen
 
 /** The sentence about one or more silent clusters. */
 export function silenceLine(clusters: readonly SilentCluster[]): string {
-  return `${silentText(clusters)}. What Fleet shows of a silent cluster is its last report.`;
+  return `${silentText(clusters)}. Fleet shows the last reported state of an offline cluster.`;
 }

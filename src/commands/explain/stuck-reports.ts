@@ -35,5 +35,5 @@ export function stuckText(reports: readonly StuckReport[]): string {
     const where = target === "" ? "" : ` (${target})`;
     return `  ${notification}, destination ${destination}${where}, since ${sinceTime.slice(0, 16).replace("T", " ")} UTC: ${reason}\n`;
   });
-  return lines.length === 0 ? "" : `\nReports that are stuck:\n${lines.join("")}`;
+  return lines.length === 0 ? "" : `\nStuck reports:\n${lines.join("")}`;
 }

@@ -52,7 +52,9 @@ test("explain names a head that Fleet has not seen, and says how Fleet polls", a
   expect(before.stdout).not.toContain("behind");
   const head = await push();
   const { stdout, exitCode } = await explained(tokenFor(github.url));
-  expect(stdout).toContain(`\nFleet is behind main: it has not seen the head, ${head}.\n  It polls every 2 d, and last polled `);
+  expect(stdout).toContain(
+    `\nFleet is behind main: it has not picked up the latest commit, ${head}.\n  Fleet polls every 2 d and last polled `,
+  );
   expect(exitCode).toBe(before.exitCode);
   expect(JSON.parse((await explained(tokenFor(github.url), "--output=json")).stdout)).toMatchObject({ behind: { head } });
 });
@@ -72,7 +74,7 @@ test("it asks with the account of a Notification", async () => {
   const destinations = [{ name: "status", github: { ...account, commitStatus: {} } }];
   objects.create(kinds.notification, { metadata: { name: "own" }, spec: { destinations } }, place);
   const head = await push();
-  expect((await explained({}, "--allow-egress=127.0.0.0/8")).stdout).toContain(`${head}.\n  Polling is off`);
+  expect((await explained({}, "--allow-egress=127.0.0.0/8")).stdout).toContain(`${head}.\n  Polling is disabled`);
 });
 
 test.each([{ paused: true }, { revision: "v1" }])("a GitRepo with %j is not behind", async (spec) => {
@@ -92,7 +94,7 @@ test("it says the rest if the token is wrong, a variable is unusable, or the hos
   expect(await explained({ ...tokenFor(github.url), GITHUB_TOKEN: "wrong" })).toEqual(plain);
   expect(await explained({ APP_ID: "com.example.shop" })).toEqual({
     ...plain,
-    stderr: expect.stringMatching(/not asked.*APP_ID/) as unknown,
+    stderr: expect.stringMatching(/skipping the check.*APP_ID/) as unknown,
   });
   expect(await explained(tokenFor(url))).toEqual(plain);
 });

@@ -56,10 +56,10 @@ export function unseenHeadText(unseen: UnseenHead | null, gitRepo: GitRepoRecord
   const since = unseen.sinceMs < now ? ` (for ${duration(now - unseen.sinceMs)})` : "";
   const last = lastPollingMs === 0 ? "has not polled yet" : `last polled ${duration(now - lastPollingMs)} ago`;
   const polling = pollingDisabled
-    ? "Polling is off, so only a webhook or a forced sync brings a commit."
-    : `It polls every ${duration(pollingIntervalMs)}, and ${last}.`;
+    ? "Polling is disabled, so Fleet only picks up commits after a webhook or a forced sync."
+    : `Fleet polls every ${duration(pollingIntervalMs)} and ${last}.`;
   const branch = oneLine(followedBranch(gitRepo));
-  return `\nFleet is behind ${branch}${since}: it has not seen the head, ${unseen.head}.\n  ${polling}\n`;
+  return `\nFleet is behind ${branch}${since}: it has not picked up the latest commit, ${unseen.head}.\n  ${polling}\n`;
 }
 
 /** The field for the JSON output; none if Fleet is not known to be behind. */

@@ -35,7 +35,7 @@ export function momentAnswer(asked: Listed, atMs: number, view: View): Answer {
         const cells = {
           ...placeCells(history),
           VERSION: versionCell(asked.nameOf(history), ran, view),
-          RAN: ran === undefined ? (state === "removed" ? "nothing" : "not known") : shortSha(ran.commit),
+          COMMIT: ran === undefined ? (state === "removed" ? "none" : "unknown") : shortSha(ran.commit),
           SINCE: since,
           STATE: state === "unknown" ? "" : `${state} ${shortSha(underWay?.commit ?? "")}`,
           TITLE: ran === undefined ? "" : changeOf(ran).title,
@@ -68,11 +68,11 @@ function momentJson({ history, state, ran, underWay, cause }: PastStage & { read
 function noteOf({ underWay, cause }: PastStage): string {
   if (underWay === undefined) return cause;
   const about = cause || changeOf(underWay).title;
-  return `some clusters may have run ${shortSha(underWay.commit)}${about === "" ? "" : `: ${about}`}`;
+  return `some clusters may have been running ${shortSha(underWay.commit)}${about === "" ? "" : `: ${about}`}`;
 }
 
 function whyUnknown({ knownSinceMs, current }: RolloutHistory, atMs: number, view: View): string {
-  if (atMs < knownSinceMs) return `the history begins at ${timeText(knownSinceMs, view)}`;
+  if (atMs < knownSinceMs) return `the history starts at ${timeText(knownSinceMs, view)}`;
   if (current.state === "unknown" && atMs >= current.sinceMs) return `the history ends at ${timeText(current.sinceMs, view)}`;
-  return "the history has no rollout before that time";
+  return "the history has no rollouts before that time";
 }

@@ -56,7 +56,7 @@ test.each([
   "99999999999w",
   "14:30 +99",
 ])("%j is refused, and not guessed", (typed) => {
-  expect(parseTime(typed, clock)).toEqual({ problem: expect.stringMatching(/^is not a time\. Write/) as string });
+  expect(parseTime(typed, clock)).toEqual({ problem: expect.stringMatching(/^is not a valid time\. Use a format/) as string });
 });
 
 test.each([0, 60, -210, 345])("a time that was printed %i minutes from UTC means the same anywhere", (offset) => {

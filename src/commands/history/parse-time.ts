@@ -15,9 +15,11 @@ export function parseTime(typed: string, clock: Clock): { readonly ms: number } 
   const ms = timeAgo(text, clock.now) ?? unixTime(text) ?? calendarTime(text, clock) ?? printedTime(text);
   if (ms === null || !(ms >= 0)) {
     const forms = "'2h ago', 14:30, 'yesterday 14:30', '2026-11-23 14:30' or 2026-11-23T14:30:00Z";
-    return { problem: `is not a time. Write ${forms}. A zone is Z, UTC, or an offset such as +01:00.` };
+    return {
+      problem: `is not a valid time. Use a format such as ${forms}. The time zone can be Z, UTC, or an offset such as +01:00.`,
+    };
   }
-  return ms > clock.now ? { problem: `is in the future: it is now ${timeText(clock.now, clock)}. Check the zone.` } : { ms };
+  return ms > clock.now ? { problem: `is in the future: it is now ${timeText(clock.now, clock)}. Check the time zone.` } : { ms };
 }
 
 /** `2h ago`, `1 hour 30 minutes ago`, and `2h` as in `kubectl logs --since`. */

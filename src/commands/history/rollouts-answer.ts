@@ -1,9 +1,10 @@
 import { shortSha } from "../../core/message/sentences/names.ts";
 import { gitRepoOf } from "../../core/history/questions/apps.ts";
 import { figuresOf } from "../../core/history/questions/figures.ts";
+import { stateNames } from "../../core/history/questions/state-names.ts";
 import { changedPartOf } from "../../core/history/questions/stage-names.ts";
 import { numberText, plainTitle } from "../../core/history/recognised.ts";
-import type { PastRollout, RolloutHistory } from "../../core/history/rollout-history.ts";
+import type { PastRollout, RolloutHistory, TakenAway } from "../../core/history/rollout-history.ts";
 import { duration } from "../explain/duration.ts";
 import { type Row, line, table } from "../terminal/table.ts";
 import { type Answer, type View, authorText, placeJson, timeJson, timeText, versionCell } from "../terminal/view.ts";
@@ -74,8 +75,6 @@ function figuresJson(history: RolloutHistory, { now }: View): object {
   return { fromTime: timeJson(fromMs), ...figures };
 }
 
-const outcomeTexts: Partial<Record<ShownOutcome, string>> = { rolledBack: "rolled back", heldUp: "held up" };
-
 function rolloutCells(
   app: string,
   { rollout, outcome }: { rollout: PastRollout; outcome: ShownOutcome },
@@ -89,9 +88,9 @@ function rolloutCells(
   return {
     VERSION: versionCell(app, rollout, view),
     COMMIT: shortSha(commit),
-    OUTCOME: outcomeTexts[outcome] ?? outcome,
-    TOOK: endedMs === undefined || wasFound === true ? "" : duration(endedMs - startedMs),
-    BRINGS: [...shown, ...more, ...(mayLackPullRequests === true ? ["?"] : [])].join(","),
+    OUTCOME: stateNames[outcome],
+    DURATION: endedMs === undefined || wasFound === true ? "" : duration(endedMs - startedMs),
+    CHANGES: [...shown, ...more, ...(mayLackPullRequests === true ? ["?"] : [])].join(","),
     AUTHOR: authorText(author, view),
     TITLE: title,
   };
@@ -103,8 +102,16 @@ export function changeOf({ lastChange, title, author, isCommitIdle }: PastRollou
   return { title: plainTitle({ title: change.title }), author: change.author };
 }
 
+/** The present tense is true whether or not the rollout was deployed. */
+const removalVerbs: Readonly<Record<Exclude<TakenAway["by"], "doubt">, string>> = {
+  revert: "reverts",
+  rollback: "rolls back",
+  overwrite: "overwrites",
+  rewrite: "no longer includes",
+};
+
 function notesOf(
-  { wasFound, rolledBackFrom, takenAway, pushesTakenAway = [], failure, removedMs, deployedMs, isHeldUp }: PastRollout,
+  { wasFound, rolledBackFrom, takenAway, pushesTakenAway = [], failure, removedMs, isHeldUp }: PastRollout,
   view: View,
 ): readonly string[] {
   const until = failure?.untilMs === undefined ? "" : ` until ${timeText(failure.untilMs, view)}`;
@@ -112,14 +119,17 @@ function notesOf(
     ...takenAway.map((it) => ({ name: numberText(it), by: it.by, reason: it.reason })),
     ...pushesTakenAway.map((it) => ({ name: shortSha(it.commit), by: it.by, reason: it.reason })),
   ];
-  const taken = gone.flatMap(({ name, by }) => (by === "doubt" ? [] : `${name} (${by})`)).join(", ");
+  const removals = Object.entries(removalVerbs).flatMap(([by, verb]) => {
+    const names = gone.filter((it) => it.by === by).map((it) => it.name);
+    return names.length === 0 ? [] : `${verb} ${names.join(", ")}`;
+  });
   const unconfirmed = gone.filter((it) => it.by === "doubt");
   return [
     removedMs === undefined ? "" : `removed at ${timeText(removedMs, view)}`,
-    failure === undefined ? "" : `${isHeldUp ? "waited" : "failed"}${until}: ${failure.cause}`,
-    wasFound === true ? "ran already when the history began" : "",
-    rolledBackFrom === undefined ? "" : `a rollback from ${shortSha(rolledBackFrom)}`,
-    taken === "" ? "" : `${deployedMs === undefined ? "was to take" : "took"} away ${taken}`,
+    failure === undefined ? "" : `${isHeldUp ? "blocked" : "failed"}${until}: ${failure.cause}`,
+    wasFound === true ? "already deployed when the history started" : "",
+    rolledBackFrom === undefined ? "" : `rollback from ${shortSha(rolledBackFrom)}`,
+    removals.join("; "),
     ...unconfirmed.map(({ name, reason }) => `${name} is not confirmed: ${explainUnconfirmed(reason)}`),
   ];
 }
@@ -130,17 +140,14 @@ function boundsText(histories: readonly RolloutHistory[], view: View): string {
   const [first, last] = [timeText(starts[0] ?? 0, view), timeText(starts.at(-1) ?? 0, view)];
   const ends = histories.filter((it) => it.current.state === "unknown").map((it) => it.current.sinceMs);
   const before = line(
-    `What ran before ${first} is not known${first === last ? "" : `, and for some stages before ${last}`}.`,
+    `The history starts at ${first}${first === last ? "" : ` (for some stages, as late as ${last})`}.`,
     view.width,
   );
   if (ends.length === 0) return before;
   const some = ends.length < histories.length ? " for some stages" : "";
   return (
     before +
-    line(
-      `What ran after ${timeText(Math.min(...ends), view)} is not known${some}: no Notification keeps the history any more.`,
-      view.width,
-    )
+    line(`The history ends at ${timeText(Math.min(...ends), view)}${some}: no Notification records it anymore.`, view.width)
   );
 }
 

@@ -14,6 +14,7 @@ import { type Block, blocksAmong, troubleBesideBlock } from "../../core/history/
 import { enumerated } from "../../core/message/sentences/app-words.ts";
 import { errorOf } from "../../core/history/questions/cause-parts.ts";
 import { findWhatRuns } from "../../core/history/questions/what-runs.ts";
+import { gateStateName, stateNames } from "../../core/history/questions/state-names.ts";
 import { fewClustersOf } from "../../core/history/questions/stage-names.ts";
 
 /** The table of apps and stages. Only `showsLacking` makes it unpack any rollouts, so it stays quick for many apps. */
@@ -44,11 +45,11 @@ export function appsAnswer(apps: Apps, { showsLacking }: { readonly showsLacking
 /** This stands above the table, whose rows may all be green. */
 function blockText({ gitRepo, apps, sinceMs, cause, advice, waiting, waitingCount }: Block, { now, width }: View): string {
   const since = sinceMs === undefined ? "" : ` for ${duration(now - sinceMs)}`;
-  const because = apps.length === 0 ? "" : `, because of ${enumerated(apps)}`;
+  const because = apps.length === 0 ? "" : ` because of ${enumerated(apps)}`;
   const changes = waiting.map((it) => `${numberText(it) || shortSha(it.commit)} ${it.title}${it.author && ` (${it.author})`}`);
   const more = waitingCount > waiting.length ? `and ${waitingCount - waiting.length} more` : "";
   const notes = [cause, advice, ...changes.map((it) => `Waiting: ${it}`), more].filter(Boolean);
-  return `${line(`Blocked${since}: Fleet cannot apply commits of ${gitRepo}${because}`, width)}${notes.map((it) => indented(it, width)).join("")}\n`;
+  return `${line(`Blocked${since}: Fleet cannot apply commits for ${gitRepo}${because}`, width)}${notes.map((it) => indented(it, width)).join("")}\n`;
 }
 
 /** All bundles of a GitRepo share its trouble. Only the first of their rows tells it. */
@@ -75,10 +76,11 @@ export function clusterAnswer(
   view: View,
 ): Answer {
   const { text, json } = appsAnswer(apps, { showsLacking: false }, view);
-  const stages = unlistedCount === 1 ? "1 stage does" : `${unlistedCount} stages do`;
-  const more = unlistedCount === 0 ? "" : line(`There may be more: the history of ${stages} not list all clusters.`, view.width);
+  const stages = unlistedCount === 1 ? "1 stage" : `${unlistedCount} stages`;
+  const more =
+    unlistedCount === 0 ? "" : line(`Some apps may be missing: the cluster list is incomplete for ${stages}.`, view.width);
   return {
-    text: () => `${line(`On the cluster ${cluster}:`, view.width)}${text()}${more}`,
+    text: () => `${line(`Apps on cluster ${cluster}:`, view.width)}${text()}${more}`,
     json: () => ({ cluster, ...json(), isComplete: unlistedCount === 0 }),
   };
 }
@@ -109,7 +111,7 @@ function rowOf(app: App, stage: Stage, view: View): Required<Row> {
   return {
     cells: {
       VERSION: versionCell(app.name, runs && withOwnVersions(runs, stage), view),
-      RUNS: runs === undefined ? (current.state === "removed" ? "nothing" : "not known") : shortSha(runs.commit),
+      RUNNING: runs === undefined ? (current.state === "removed" ? "none" : "unknown") : shortSha(runs.commit),
       SINCE: `${sinceMs !== undefined && sinceMs <= knownSinceMs ? "over " : ""}${agoText(sinceMs, view)}`,
       STATE: stateText(stage, runs?.commit),
       READY: present === undefined ? "" : `${present.ready}/${present.total}`,
@@ -132,10 +134,9 @@ function stateText({ state, history }: Stage, running: string | undefined): stri
   // The commits that have come since a bundle's last change are those of its neighbours.
   const [own] = whole === undefined || current.state === "deployed" ? [] : history.rollouts;
   const { commit } = own !== undefined && own.deployedMs === undefined ? own : current;
-  if (state === "unknown") return "not known";
-  if (state === "behind") return "not up to date";
-  if (state === "unready") return "not ready now";
-  return state === "removed" || commit === running || isOnlyDegraded(history) ? state : `${state} ${shortSha(commit)}`;
+  const name = stateNames[state];
+  if (state === "unknown" || state === "behind" || state === "unready") return name;
+  return state === "removed" || commit === running || isOnlyDegraded(history) ? name : `${name} ${shortSha(commit)}`;
 }
 
 /** The commits that have come since a bundle fell ill are those of its neighbours. */
@@ -161,7 +162,7 @@ function notesOf(stage: Stage, { cause, isPending }: { cause: string; isPending:
   const brought = isPending ? [versionsText({ versions }), changeText(current, history) + author].filter(Boolean).join(", ") : "";
   const about = cause || brought;
   const since = `for ${duration(now - current.sinceMs)}${about === "" ? "" : `: ${about}`}`;
-  return [since, cause !== "" && brought !== "" ? `with ${brought}` : ""];
+  return [since, cause !== "" && brought !== "" ? `change: ${brought}` : ""];
 }
 
 function changeText(commit: Omit<RunningCommit, "sinceMs">, history: RolloutHistory): string {
@@ -170,9 +171,10 @@ function changeText(commit: Omit<RunningCommit, "sinceMs">, history: RolloutHist
 
 function gateText({ gate, current }: RolloutHistory, { now }: View): string {
   if (gate === undefined) return "";
-  if (gate.commit !== current.commit) return `${gate.state} for ${shortSha(gate.commit)}`;
+  const name = gateStateName(gate, now);
+  if (gate.commit !== current.commit) return `${name} for ${shortSha(gate.commit)}`;
   const { opensAtMs = now } = gate;
-  return gate.state === "pending" && opensAtMs > now ? `${duration(opensAtMs - now)} left` : gate.state;
+  return name === "soaking" ? `${name}, ${duration(opensAtMs - now)} left` : name;
 }
 
 function lackingText({ from, to, changes, versions, isComplete }: Lacking, subject: string, { width }: View): string {
@@ -184,13 +186,14 @@ function lackingText({ from, to, changes, versions, isComplete }: Lacking, subje
     ),
   ];
   if (items.length > 0) {
-    const more = isComplete ? "" : indented("There may be more, which the history does not show.", width);
-    return `\n${line(`${subject}${from.name} has, and ${to.name} lacks:`, width)}${items.map((it) => indented(it, width)).join("")}${more}`;
+    const more = isComplete ? "" : indented("This list may be incomplete.", width);
+    const count = `${isComplete ? "" : "at least "}${items.length} ${versions === undefined ? "change" : "version"}${items.length === 1 ? "" : "s"}`;
+    return `\n${line(`${subject}${to.name} is ${count} behind ${from.name}:`, width)}${items.map((it) => indented(it, width)).join("")}${more}`;
   }
   if (isComplete)
-    return versions === undefined ? "" : `\n${line(`${to.name} runs every version that is known of ${from.name}.`, width)}`;
-  const why = versions === undefined ? "" : ": they have different sources or values, and not all their versions are known";
-  return `\n${line(`What ${from.name} has and ${to.name} lacks is not known${why}.`, width)}`;
+    return versions === undefined ? "" : `\n${line(`${to.name} is not behind ${from.name} in any known version.`, width)}`;
+  const why = versions === undefined ? "" : ": they have different sources or values, and some of their versions are unknown";
+  return `\n${line(`Cannot determine whether ${to.name} is behind ${from.name}${why}.`, width)}`;
 }
 
 export function changeName(change: Change): string {

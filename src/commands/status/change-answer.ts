@@ -4,6 +4,7 @@ import { bundlesIn } from "../../core/history/questions/bundle-apps.ts";
 import type { Change } from "../../core/history/questions/change.ts";
 import { type AskedChange, appsOfChange, findChanges } from "../../core/history/questions/find-changes.ts";
 import { type PresenceState, presenceIn } from "../../core/history/questions/presence.ts";
+import { changeStateNames } from "../../core/history/questions/state-names.ts";
 import { changedPartOf } from "../../core/history/questions/stage-names.ts";
 import { type Whereabouts, whereaboutsIn } from "../../core/history/questions/whereabouts.ts";
 import type { RolloutHistory } from "../../core/history/rollout-history.ts";
@@ -77,9 +78,9 @@ function notKnownText(asked: AskedChange, since: string, { width }: View): strin
   const name = "number" in asked ? `${asked.repository}#${asked.number}` : asked.commit;
   const causes =
     "number" in asked
-      ? "It may be older than the history, not be deployed yet, or have changed nothing."
-      : "It may be older than the history, not be deployed yet, have changed nothing, or have come with a later commit.\nFor a commit of a pull request, use --pull-request.";
-  return [`${name}: not known. No rollout since ${since} lists this change.`, ...causes.split("\n")]
+      ? "It is older than the history, is not deployed yet, or made no changes."
+      : "It is older than the history, is not deployed yet, made no changes, or was part of a later rollout.\nIf the commit belongs to a pull request, use --pull-request.";
+  return [`${name}: unknown. No rollout since ${since} includes this change.`, ...causes.split("\n")]
     .map((it) => line(it, width))
     .join("");
 }
@@ -90,7 +91,7 @@ function followedText({ change, places, otherApps }: Followed, view: View): stri
     cells: {
       ...stageCells(it.app, it.stage),
       ...(it.stage.name !== "" && it.state === "runs" && { STAGE: changedPartOf(it.stage.name, it.rollout) }),
-      STATE: stateWords[it.state] ?? it.state,
+      STATE: changeStateNames[it.state],
       SINCE: agoText(it.sinceMs, view),
       DETAIL: detailOf(it, view),
     },
@@ -103,18 +104,8 @@ function followedText({ change, places, otherApps }: Followed, view: View): stri
 
 function unreadyText({ state, present, silent }: Stage): string {
   const isUnready = state === "unready" && present !== undefined;
-  return isUnready ? `not ready now: ${present.ready}/${present.total} clusters ready` : silentText(silent);
+  return isUnready ? `not ready: ${present.ready}/${present.total} clusters ready` : silentText(silent);
 }
-
-/** The other states are shown by their names. */
-const stateWords: Readonly<Partial<Record<PresenceState, string>>> = {
-  unchanged: "no change",
-  heldUp: "held up",
-  rolledBack: "rolled back",
-  unconfirmed: "not confirmed",
-  notYet: "not yet",
-  unknown: "not known",
-};
 
 function detailOf(place: Whereabouts, view: View): string {
   const { history } = place.stage;
@@ -123,24 +114,24 @@ function detailOf(place: Whereabouts, view: View): string {
   const named = (words: string) => (commit === "" ? "" : `${words} ${commit}`);
   const now = currentStateText(current);
   const failureCause = place.rollout?.failure?.cause;
-  const runs = running === undefined ? "" : `the stage runs ${shortSha(running.commit)}`;
+  const runs = running === undefined ? "" : `the stage is running ${shortSha(running.commit)}`;
   const details: Readonly<Record<PresenceState, readonly string[]>> = {
-    runs: [place.sinceMs === undefined ? `in ${shortSha(running?.commit ?? "")}` : named("came with"), now],
+    runs: [place.sinceMs === undefined ? `included in ${shortSha(running?.commit ?? "")}` : named("in rollout"), now],
     degraded: [current.state === "degraded" ? current.cause : (failureCause ?? "")],
-    ran: [place.by === undefined ? "a later commit may have undone it" : `changed since by ${place.by}`, runs],
-    superseded: [`replaced by ${place.by} before it was seen running`, runs],
-    heldUp: [named("with"), failureCause ?? current.cause],
-    unchanged: [`it changed nothing here`, runs, now],
-    leaving: [`${commit} takes it away, and has not reached every cluster`],
-    deploying: [named("with"), current.cause],
-    failed: [named("with"), failureCause ?? current.cause],
+    ran: [place.by === undefined ? "a later commit may have undone it" : `changed by ${place.by}`, runs],
+    superseded: [`by ${place.by}, before its deployment was confirmed`, runs],
+    heldUp: [named("in rollout"), failureCause ?? current.cause],
+    unchanged: ["this stage is not affected", runs, now],
+    leaving: [`${commit} removes it, but is not deployed to all clusters yet`],
+    deploying: [named("in rollout"), current.cause],
+    failed: [named("in rollout"), failureCause ?? current.cause],
     replaced: [named("by"), now],
     rolledBack: [named("to")],
-    reverted: [named("with")],
-    rewritten: [`${commit} is of a history without it`],
-    overwritten: [`it failed, and ${commit} runs with other lines in its place`],
+    reverted: [named("in rollout")],
+    rewritten: [`the git history of ${commit} does not include it`],
+    overwritten: [`${commit} overwrote its lines and was deployed`],
     unconfirmed: [explainUnconfirmed(place.reason)],
-    removed: [named("the app was taken off this stage by") || "the GitRepo was deleted, or the target has no cluster"],
+    removed: [named("the app was removed from this stage by") || "the GitRepo was deleted, or the target has no clusters"],
     notYet: [runs, now],
     unknown: [doubtOf(place, view)],
   };
@@ -156,10 +147,10 @@ function currentStateText({ commit, state }: RolloutHistory["current"]): string 
 function doubtOf({ doubt, rollout, stage: { history } }: Whereabouts, view: View): string {
   const commit = shortSha(rollout?.commit ?? "");
   if (doubt === "notKept") return history.current.cause;
-  if (doubt === "createdAgain") return "the GitRepo was deleted and created again";
-  if (doubt === "mayBeCopied") return `${commit} may have brought a copy of it`;
-  if (doubt === "incompleteRollout") return `the history does not show whether ${commit} has it`;
-  return `it may have come before the history began, at ${timeText(history.knownSinceMs, view)}`;
+  if (doubt === "createdAgain") return "the GitRepo was deleted and recreated";
+  if (doubt === "mayBeCopied") return `${commit} may include a copy of it`;
+  if (doubt === "incompleteRollout") return `the history does not show whether ${commit} includes it`;
+  return `it may be older than the history, which starts at ${timeText(history.knownSinceMs, view)}`;
 }
 
 function placeJsonOf(place: Place, view: View): object {

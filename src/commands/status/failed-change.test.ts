@@ -11,11 +11,11 @@ test("VERSION is a column although all rows agree, and an error of several stage
     "APP  STAGE    VERSION  STATE
     web  staging  2.4.1    failed 78b3ba1
       for 60 min: Deployment.apps "web": spec.selector: field is immutable (on staging-1)
-      with web:2.5.0, Rename the labels
+      change: web:2.5.0, Rename the labels
     web  prod     2.4.1    failed 78b3ba1
       for 60 min: same error as in staging (on prod-1)
-      with web:2.5.0, Rename the labels
-    Same for all: RUNS 0f98b1f, SINCE 119 min ago, TITLE Rename the labels
+      change: web:2.5.0, Rename the labels
+    Same for all: RUNNING 0f98b1f, SINCE 119 min ago, TITLE Rename the labels
     "
   `);
 });
@@ -23,7 +23,7 @@ test("VERSION is a column although all rows agree, and an error of several stage
 test("the title beside a failure is that of the failed commit, and a version that it left alone is not named as failed", () => {
   const answer = askHistory("status", [sampleFailedChange({ version: "2.4.1" })], { view });
   expect(columnsOf(answer, "VERSION", "TITLE")).toEqual(["2.4.1 | Rename the labels"]);
-  expect(answer.text()).toContain("  with Rename the labels\n");
+  expect(answer.text()).toContain("  change: Rename the labels\n");
 });
 
 test("a version that runs on some clusters only is not given as that of all", () => {

@@ -24,8 +24,7 @@ describe("whether run is running", () => {
 
   test("every answer begins with the time when it was last seen", async () => {
     const { shown, run } = await terminal([written("shop", "signalman")], { signalman: 480 });
-    const top =
-      /^Signalman has not been seen since 2026-11-02 22:22:00 UTC, 8 min ago\. What follows is the state of\s+that time/;
+    const top = /^Signalman was last seen at 2026-11-02 22:22:00 UTC, 8 min ago\. The data below is from that\s+time/;
     expect(await shown(status)).toMatch(top);
     expect(await shown(status, "--pull-request=1")).toMatch(top);
     expect(await shown(history, "shop")).toMatch(top);
@@ -38,12 +37,12 @@ describe("whether run is running", () => {
   const removed = { ...written("old", "signalman-shard-old"), current: { ...current, state: "removed" } } as const;
   test.each([
     ["59 s are no absence", [], { signalman: 59 }, /^APP/],
-    ["a Lease that is gone", [], {}, /^Signalman is not running: its Lease fleet-default\/signalman is gone/],
+    ["a Lease that is gone", [], {}, /^Signalman is not running: its Lease fleet-default\/signalman does not exist/],
     [
       "one shard",
       [written("pay", "signalman-shard-eu")],
       { signalman: 1, "signalman-shard-eu": 60 },
-      /^Signalman's shard eu has .* shown of\s+pay is/,
+      /^Signalman shard eu was last seen .* data for\s+pay\s+is/,
     ],
     ["a retired shard's removed GitRepo needs no writer", [removed], { signalman: 1 }, /^APP/],
   ])("%s", async (_, others, leases, top) => {
@@ -57,7 +56,7 @@ describe("whether run is running", () => {
     expect(await run(status)).toEqual({
       exitCode: 0,
       stdout: expect.stringMatching(/^APP/) as string,
-      stderr: expect.stringMatching(/whether Signalman is running is not known.*\n.*signalman-lease-reader/) as string,
+      stderr: expect.stringMatching(/cannot check whether Signalman is running.*\n.*signalman-lease-reader/) as string,
     });
   });
 });
@@ -85,7 +84,7 @@ test.each([
   const { objects, shown } = await historyTerminal([sampleHistory({ rollouts })]);
   objects.create(kinds.gitRepo, { metadata: { name: "shop" }, spec }, options);
   for (const format of ["-owide", "-ojson"])
-    expect((await shown(status, format)).includes("Fleet deploys the branch while both")).toBe(isIgnored);
+    expect((await shown(status, format)).includes("are set, so Fleet deploys the branch")).toBe(isIgnored);
 });
 
 const staged = [
@@ -117,8 +116,8 @@ async function withFleet(histories: readonly RolloutHistory[], readyClusters: nu
 describe("the counts are Fleet's present ones, or none", () => {
   test.each([
     ["all is well", staged, 6, "", ["deployed 3/3", "deployed 3/3"]],
-    ["a crash loop", [sampleHistory()], 5, "l2", ["not ready now 5/6"]],
-    ["a crash loop on one target", staged, 5, "c-m-7x", ["deployed 3/3", "not ready now 2/3"]],
+    ["a crash loop", [sampleHistory()], 5, "l2", ["not ready 5/6"]],
+    ["a crash loop on one target", staged, 5, "c-m-7x", ["deployed 3/3", "not ready 2/3"]],
     ["trouble that Fleet shows on no cluster", staged, 5, "", ["not up to date", "not up to date"]],
   ])("%s", async (...[, histories, ready, unready, expected]) => {
     expect(await (await withFleet(histories, ready, unready)).states()).toEqual(expected);
@@ -146,7 +145,7 @@ describe("what runs on a cluster", () => {
   test("is found by each of its names, with the cluster's own health", async () => {
     const { states } = await withFleet(staged, 5, "c-m-7x");
     for (const args of [["lisbon"], ["--cluster=c-m-7x"], ["shop", "--cluster", "fleet-default/c-m-7x"]])
-      expect(await states(...args)).toEqual(["not ready now 0/1"]);
+      expect(await states(...args)).toEqual(["not ready 0/1"]);
     expect(await states("l2")).toEqual(["deployed 1/1"]);
   });
 
@@ -158,17 +157,17 @@ describe("what runs on a cluster", () => {
       sampleHistory({ gitRepo: "earlier" }),
     ]);
     expect(await shown(status, "berlin")).toMatchInlineSnapshot(`
-      "On the cluster berlin:
-      APP   RUNS       STATE            TITLE
-      pay   512572f    failed           Change 3 (#3)
+      "Apps on cluster berlin:
+      APP   RUNNING  STATE            TITLE
+      pay   512572f  failed           Change 3 (#3)
         for 10 h: 1/3 clusters failed: c1: Deployment.apps "web": spec.selector: field is immutable
-        berlin ran it well when the stage failed
-      shop  not known  waiting 78b3ba1
-        berlin was left out, and may run an older commit
-      There may be more: the history of 1 stage does not list all clusters."
+        berlin was healthy on this commit when the stage failed
+      shop  unknown  waiting 78b3ba1
+        berlin was excluded and may be running an older commit
+      Some apps may be missing: the cluster list is incomplete for 1 stage."
     `);
     expect(await shown(status, "--cluster=berln")).toMatchInlineSnapshot(`
-      "signalman status: no history names the cluster berln. Did you mean berlin?
+      "signalman status: no history includes the cluster berln. Did you mean berlin?
       exit 1"
     `);
   });

@@ -23,14 +23,14 @@ async function terminal(minutesAgo: Readonly<Record<string, number>>, { interval
 
 test("a stage whose clusters are all silent is not shown as deployed", async () => {
   const { shown } = await terminal({ c1: 600, c2: 600, c3: 601 });
-  expect(await shown(status)).toMatch(/silent +0\/3.*\n +silent since 12:30 UTC on 02 Nov: c1, c2, c3$/);
+  expect(await shown(status)).toMatch(/offline +0\/3.*\n +offline since 12:30 UTC on 02 Nov: c1, c2, c3$/);
 });
 
 test("one silent cluster is named, and does not count as ready. One that is joining is not silent", async () => {
   const { shown, run } = await terminal({ c1: 50, c2: 44, c3: Infinity });
-  expect(await shown(status)).toMatch(/deployed +2\/3.*\n +silent since 21:40 UTC on 02 Nov: c1$/);
-  expect(await shown(status, "--cluster=c1")).toMatch(/silent +0\/1/);
-  expect(await shown(status, "--cluster=c2")).not.toContain("silent");
+  expect(await shown(status)).toMatch(/deployed +2\/3.*\n +offline since 21:40 UTC on 02 Nov: c1$/);
+  expect(await shown(status, "--cluster=c1")).toMatch(/offline +0\/1/);
+  expect(await shown(status, "--cluster=c2")).not.toContain("offline");
   expect(JSON.parse((await run(status, "-ojson")).stdout)).toMatchObject({
     apps: [{ state: "deployed", stages: [{ silentClusters: [{ name: "c1", lastSeenTime: "2026-11-02T21:40:00.000Z" }] }] }],
   });
@@ -43,12 +43,12 @@ test("a cluster whose redeployed agent never started is silent from the redeploy
   const redeployed = { agent: { lastSeen: null }, conditions, summary: { desiredReady: 2, ready: 2 } };
   const write = { nowMs: 0, namespace: place.namespace, subresource: "status" } as const;
   objects.replace(kinds.cluster, { ...objects.find(kinds.cluster, place)!, status: redeployed }, write);
-  expect(await shown(status)).toMatch(/deployed +2\/3.*\n +silent since 22:24 UTC on 02 Nov: c1$/);
+  expect(await shown(status)).toMatch(/deployed +2\/3.*\n +offline since 22:24 UTC on 02 Nov: c1$/);
 });
 
 test("the check-in interval is the one that run has", async () => {
   const { shown } = await terminal({ c1: 6, c2: 4, c3: 0 }, { intervalMs: 60_000 });
-  expect(await shown(status)).toMatch(/silent since 22:24 UTC on 02 Nov: c1$/);
+  expect(await shown(status)).toMatch(/offline since 22:24 UTC on 02 Nov: c1$/);
 });
 
 test("the board names them too", async () => {
@@ -58,6 +58,6 @@ test("the board names them too", async () => {
   const view = async () => ((await (await fetch(`${board.url}view.json`)).json()) as { view: unknown }).view;
   await expect.poll(view, { timeout: 20_000 }).toMatchObject({
     apps: [{ stages: [{ silentCount: 1, present: { ready: 2, total: 3 } }] }],
-    caveats: [{ text: expect.stringMatching(/^Silent since \d\d:\d\d UTC on \d\d \w+: c1$/) as string }],
+    caveats: [{ text: expect.stringMatching(/^Offline since \d\d:\d\d UTC on \d\d \w+: c1$/) as string }],
   });
 });

@@ -107,29 +107,35 @@ describe("the board, in a browser and below a prefix", () => {
   test("has trouble first, the versions, the last change, what a stage lacks, and the gate's time", async () => {
     await open(views.board);
     await shows(".app h2", "hostile shop payments search postgres website");
-    await shows(".cell", /2\.13\.0 on staging lacks 1 gate \d h last deployed 2\.9\.0 2\.12\.0 failed on production lacks 4/);
+    await shows(
+      ".cell",
+      /2\.13\.0 in staging 1 behind gate soaking, \d h left last deployed 2\.9\.0 2\.12\.0 failed in production 4 behind/,
+    );
     await open(views.app);
     const shop = ".stage";
     await shows(
       `${shop}:nth-child(2)`,
-      /^staging shop: ?2\.13\.0 Deployed .* 1\/1 ready #414 Retry .* by octocat Gate opens in \d h/,
+      /^staging shop: ?2\.13\.0 Deployed .* 1\/1 ready #414 Retry .* by octocat Gate soaking, \d h left/,
     );
     await shows(
       `${shop}:nth-child(3)`,
-      /^production Last deployed: shop: ?2\.9\.0 .* 2\.12\.0 failed .* Lacks 4 changes of staging #414 /,
+      /^production Last deployed: shop: ?2\.9\.0 .* 2\.12\.0 failed .* 4 changes behind staging #414 /,
     );
-    await shows("#lead", /^shop 2\.9\.0 → 2\.12\.0 Failed on production .*field is immutable/);
+    await shows("#lead", /^shop 2\.9\.0 → 2\.12\.0 Failed in production .*field is immutable/);
     await open("?app=search");
-    await shows(".stages", /Bump search to 5.5.0 by renovate\[bot\].* Lacks 1 version of staging search:5.5.0 \(runs 5.4.0\)/);
+    await shows(
+      ".stages",
+      /Bump search to 5.5.0 by renovate\[bot\].* 1 version behind staging search:5.5.0 \(this stage runs 5.4.0\)/,
+    );
   });
 
   test("shows one cluster, and all again", async () => {
     await open(views.board);
     await page.getByRole("combobox", { name: "Cluster" }).selectOption("lab");
-    await shows("#counts", "What runs on lab");
-    await shows(".stage-name", /^on dev on dev$/);
+    await shows("#counts", "Apps on lab");
+    await shows(".stage-name", /^in dev in dev$/);
     await page.getByRole("combobox", { name: "Cluster" }).selectOption("");
-    await shows("#counts", "What runs where");
+    await shows("#counts", "Apps by stage");
   });
 
   test("is filtered, and the filter is part of the address", async () => {
@@ -144,7 +150,7 @@ describe("the board, in a browser and below a prefix", () => {
     await open(views.app);
     await shows(
       "#figures tbody tr:last-child",
-      /^production [\d.]+ a week .* 60 s .* 29 % 2 of 7 rollouts \d+ h after a failure$/,
+      /^production [\d.]+ per week .* 60 s .* 29 % 2 of 7 rollouts \d+ h after a failure$/,
     );
     await expect.poll(() => page.locator(".lane a").count()).toBe(35);
     await shows("#rollouts h2", "20 rollouts");
@@ -153,7 +159,7 @@ describe("the board, in a browser and below a prefix", () => {
     await page.goBack();
     await shows("#rollouts h2", "20 rollouts");
     await page.locator(".lane:last-of-type a").last().click();
-    await page.getByText("Fleet's whole message").click();
+    await page.getByText("Full error").click();
     await shows("#lead pre", 'cannot patch "web" with kind Deployment');
     await shows("#pull-requests", /#411 Add gift cards.*#412.*#413/);
     await shows("#changes", "shop-web changed chart 1.412.0 → 1.413.0");
@@ -185,7 +191,7 @@ describe("the board, in a browser and below a prefix", () => {
 
   test("an address that names nothing stays text too", async () => {
     await open(`?app=${encodeURIComponent(hostile)}`);
-    expect(await page.locator("h1").textContent()).toBe(`No history of ${hostile}`);
+    expect(await page.locator("h1").textContent()).toBe(`No history for ${hostile}`);
   });
 
   test.each(Object.entries(views))("is legible in both themes, names its controls, and fits a phone: %s", async (_, query) => {
@@ -220,11 +226,11 @@ describe("the board, in a browser and below a prefix", () => {
     writeHistories(objects, [sampleHistory({ gitRepo: "new" })]);
     await shows(".app h2", "new");
     kubernetes.refuse();
-    await shows("[role=alert]", /^This is the state of .*The cluster cannot be reached.*Check that/);
-    await shows("#currency", "Not current");
+    await shows("[role=alert]", /^This data is from .*The cluster cannot be reached.*Check that/);
+    await shows("#currency", "Stale");
     kubernetes.accept();
     proxyStatus = 503;
-    await shows("[role=alert]", /^This is the state of .*Check that "signalman board" runs/);
+    await shows("[role=alert]", /^This data is from .*Check that "signalman board" is running/);
     proxyStatus = 401;
     await shows("[role=alert]", "Reload the page to log in again");
     await shows(".app h2", "new");
@@ -260,8 +266,8 @@ describe("the board, in a browser and below a prefix", () => {
   test("says at the top that run is not running", async () => {
     writeHistories(objects, [sampleHistory({ gitRepo: "unwritten", lease: "fleet-default/signalman-shard-eu" })]);
     await open("?find=unwritten");
-    await shows("[role=alert]", /^Signalman's shard eu is not running.* unwritten may be out of date/);
-    await shows("#currency", "Not current");
+    await shows("[role=alert]", /^Signalman shard eu is not running.* unwritten may be out of date/);
+    await shows("#currency", "Stale");
     await shows("h1 .plain", "Last known: 1 matching app is deployed");
     expect(await page.locator(".cell.unseen").count()).toBe(1);
     await open("?app=unwritten");

@@ -41,7 +41,7 @@ export function AppLines({ view: { apps, caveats, blocks } }: { view: BoardView 
       )}
       {apps.some((app) => app.stages.some((it) => it.ownVersion?.isSetInValues ?? it.pending?.deployed?.isSetInValues)) && (
         <p class="soft" id="footnote">
-          * Set in values. The chart may not read that key.
+          * Set in Helm values. The chart might not use this value.
         </p>
       )}
     </div>
@@ -142,11 +142,9 @@ function grouped(stages: readonly StageNow[], keyOf: (stage: StageNow) => string
 }
 
 function causeOf({ state, current, trouble, remark = "" }: StageNow, cause = current.cause): string {
-  if (state === "unknown") return "No Notification keeps this history any more";
-  const known = [cause, trouble, state === "silent" && `It was deployed, but its clusters are ${remark}`]
-    .filter(Boolean)
-    .join(". ");
-  return known || (state === "unready" ? "It was deployed, but Fleet does not count every cluster as ready now" : "");
+  if (state === "unknown") return "No Notification records this history anymore";
+  const known = [cause, trouble, state === "silent" && `Deployed, but all clusters are ${remark}`].filter(Boolean).join(". ");
+  return known || (state === "unready" ? "Deployed, but Fleet reports that not all clusters are ready" : "");
 }
 
 /** `start` is where the first of its cells begins, as a share of all cells. Below another cell it would be taken for that one's. */
@@ -159,7 +157,7 @@ function Cause({ stages, start }: { stages: Alike; start: number }) {
       <div class="row">
         <strong>
           {wordOf(stage.state)}
-          {names.length > 0 && ` on ${listNames(names, names.length)}`}
+          {names.length > 0 && ` in ${listNames(names, names.length)}`}
         </strong>
         {stages.length === 1 && <Standing stage={stage} />}
         {stages.length > 1 && stage.state === current.state && (
@@ -174,7 +172,7 @@ function Cause({ stages, start }: { stages: Alike; start: number }) {
         return text && <p class="soft">{stages.length === 1 ? text : `${it.name}: ${text}`}</p>;
       })}
       {stage.hasRemedy && (
-        <a href={linkTo({ app, bundle, target, commit: troubledCommit })}>How to let Fleet ignore these fields</a>
+        <a href={linkTo({ app, bundle, target, commit: troubledCommit })}>How to make Fleet ignore these fields</a>
       )}
     </div>
   );

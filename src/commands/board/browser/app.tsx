@@ -24,7 +24,7 @@ export function App({ view, address }: { view: AppView; address: Address }) {
     <>
       <div class="heading">
         <div>
-          <nav class="soft" aria-label="Path">
+          <nav class="soft" aria-label="Breadcrumb">
             <a href={linkTo({})}>All apps</a> / {namespace}
           </nav>
           <h1>{name}</h1>
@@ -45,7 +45,7 @@ export function App({ view, address }: { view: AppView; address: Address }) {
       <Section id="timeline" title="Timeline" aside={choices}>
         <Timeline view={view} />
       </Section>
-      <Section id="figures" title="Figures" aside={<span class="soft">of the last 30 days; times are medians</span>}>
+      <Section id="figures" title="Metrics" aside={<span class="soft">Last 30 days. Times are medians.</span>}>
         <table>
           <thead>
             <tr>
@@ -66,21 +66,19 @@ export function App({ view, address }: { view: AppView; address: Address }) {
   );
 }
 
-const figureNames = ["Deploys", "Takes", "Arrives in", "Fails", "Recovers in"] as const;
+const figureNames = ["Deployments", "Duration", "Lead time", "Failure rate", "Time to recover"] as const;
 
 function Figures({ stage: { name, figures } }: { stage: AppStage }) {
   const { deployments, deploymentsPerDay, durationMs, leadTimeMs, failureRate, failures, finished, recoveryMs, fromMs } = figures;
   const total = `${deployments} in ${duration(Date.now() - fromMs)}`;
   const cells = [
-    deploymentsPerDay === null
-      ? [counted(deployments, "time"), `in ${duration(Date.now() - fromMs)}`]
-      : [rate(deploymentsPerDay), total],
-    durationMs === null ? ["–", "no clean rollout"] : [duration(durationMs), "from start to success"],
-    leadTimeMs === null ? ["–", "no merge is known"] : [duration(leadTimeMs), "from merge to running"],
+    deploymentsPerDay === null ? [String(deployments), `in ${duration(Date.now() - fromMs)}`] : [rate(deploymentsPerDay), total],
+    durationMs === null ? ["–", "no rollouts without failures"] : [duration(durationMs), "from start to success"],
+    leadTimeMs === null ? ["–", "no merges recorded"] : [duration(leadTimeMs), "from merge to deployment"],
     failureRate === null
-      ? ["–", "no result yet"]
+      ? ["–", "no finished rollouts"]
       : [`${Math.max(Math.sign(failures), Math.round(failureRate * 100))} %`, `${failures} of ${counted(finished, "rollout")}`],
-    recoveryMs === null ? ["–", failures === 0 ? "no failure" : "not recovered yet"] : [duration(recoveryMs), "after a failure"],
+    recoveryMs === null ? ["–", failures === 0 ? "no failures" : "not recovered yet"] : [duration(recoveryMs), "after a failure"],
   ];
   return (
     <tr>
@@ -97,7 +95,7 @@ function Figures({ stage: { name, figures } }: { stage: AppStage }) {
 }
 
 function rate(perDay: number): string {
-  return perDay >= 1 ? `${Number(perDay.toFixed(1))} a day` : `${Number((perDay * 7).toFixed(1))} a week`;
+  return perDay >= 1 ? `${Number(perDay.toFixed(1))} per day` : `${Number((perDay * 7).toFixed(1))} per week`;
 }
 
 function Rollouts({ view: { stages, lead } }: { view: AppView }) {
@@ -106,7 +104,7 @@ function Rollouts({ view: { stages, lead } }: { view: AppView }) {
   const knownSinceMs = Math.max(...stages.map((it) => it.knownSinceMs));
   const known = (
     <span class="soft">
-      complete since <Time ms={knownSinceMs} />
+      Recorded since <Time ms={knownSinceMs} />
     </span>
   );
   return (
@@ -114,7 +112,7 @@ function Rollouts({ view: { stages, lead } }: { view: AppView }) {
       <table>
         <thead>
           <tr>
-            {["Outcome", ...(stages.length > 1 ? ["Stage"] : []), "Change", "Author", "Began", "Took"].map((it) => (
+            {["Outcome", ...(stages.length > 1 ? ["Stage"] : []), "Change", "Author", "Started", "Duration"].map((it) => (
               <th key={it}>{it}</th>
             ))}
           </tr>
@@ -137,7 +135,7 @@ function Rollouts({ view: { stages, lead } }: { view: AppView }) {
               )}
               <td class="wide">
                 <a class="commit" href={linkTo(it.address)}>
-                  <Sha commit={it.commit} /> {it.rolledBackFrom !== undefined && "Back to: "}
+                  <Sha commit={it.commit} /> {it.rolledBackFrom !== undefined && "Rollback to: "}
                   <bdi>{it.title}</bdi>
                 </a>
                 <Versions versions={it.versions} />
@@ -154,7 +152,9 @@ function Rollouts({ view: { stages, lead } }: { view: AppView }) {
               <td class="tight soft">
                 <Time ms={it.startedMs} />
               </td>
-              <td class="tight soft">{it.wasFound === true ? "ran already" : it.endedMs !== undefined && duration(tookMs)}</td>
+              <td class="tight soft">
+                {it.wasFound === true ? "already deployed" : it.endedMs !== undefined && duration(tookMs)}
+              </td>
             </tr>
           ))}
         </tbody>

@@ -17,8 +17,8 @@ function BlockNote({ block: { gitRepo, apps, sinceMs, cause, advice, waiting, wa
     <section class="block">
       <p>
         <strong>
-          Fleet cannot apply commits of {gitRepo}
-          {apps.length > 0 && `, because of ${apps.join(", ")}`}
+          Fleet cannot apply commits for {gitRepo}
+          {apps.length > 0 && ` because of ${apps.join(", ")}`}
         </strong>{" "}
         {sinceMs !== undefined && (
           <span class="soft">

@@ -1,4 +1,5 @@
 import { shortSha } from "../../../core/message/sentences/names.ts";
+import { gateStateName } from "../../../core/history/questions/state-names.ts";
 import { numberText, plainTitle, versionText } from "../../../core/history/recognised.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
@@ -42,7 +43,7 @@ export function Cell({ stages }: { stages: readonly StageNow[] }) {
       )}
     >
       <StateAndVersion stage={stage} shown={hasEnded ? undefined : stage.ownVersion} />
-      <span class="stage-name">{names && `on ${stages.length > 2 ? `${stages.length} stages` : names}`}</span>
+      <span class="stage-name">{names && `in ${stages.length > 2 ? `${stages.length} stages` : names}`}</span>
       {!hasEnded && <Hints stage={stages.find((it) => it.lacks?.count) ?? stage} />}
     </a>
   );
@@ -80,7 +81,8 @@ function Version({ shown }: { shown: NonNullable<StageNow["ownVersion"]> }) {
 
 function Hints({ stage }: { stage: StageNow }) {
   const { state, lacks, gate, trouble, remark } = stage;
-  const leftMs = (gate?.opensAtMs ?? 0) - Date.now();
+  const now = Date.now();
+  const gateName = gate && gateStateName(gate, now);
   if (state === "deploying") return null;
   const isDeployed = state === "deployed";
   return (
@@ -89,12 +91,12 @@ function Hints({ stage }: { stage: StageNow }) {
       {isDeployed && remark && <small class="hint wait">{remarkHint(stage)}</small>}
       {lacks && lacks.count > 0 && (
         <small class="hint">
-          lacks {lacks.count}
-          {lacks.isComplete ? "" : "+"}
+          {lacks.count}
+          {lacks.isComplete ? "" : "+"} behind
         </small>
       )}
-      {gate?.state === "pending" && <small>gate {leftMs > 0 ? duration(leftMs) : "waits"}</small>}
-      {gate?.state === "failed" && <small>gate closed</small>}
+      {gateName === "soaking" && <small>gate soaking, {duration((gate?.opensAtMs ?? now) - now)} left</small>}
+      {(gateName === "waiting" || gateName === "failed") && <small>gate {gateName}</small>}
     </>
   );
 }
@@ -112,6 +114,6 @@ function detailsOf({ present, current: { lastChange, title }, trouble, remark, l
 }
 
 function remarkHint({ silentCount, leftOutCount }: StageNow): string {
-  if (silentCount) return `${silentCount} silent`;
-  return leftOutCount ? `${leftOutCount} left out` : "mixed";
+  if (silentCount) return `${silentCount} offline`;
+  return leftOutCount ? `${leftOutCount} excluded` : "mixed";
 }

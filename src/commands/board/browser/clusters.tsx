@@ -11,12 +11,16 @@ import { furtherNotes, waitingClusters } from "../waiting-clusters.ts";
 export function Clusters({ view, commit }: { view: RolloutView; commit: string }) {
   const { app, target, bundle } = view.stage;
   const { answer, failure } = useAnswer<ClustersAnswer>(`clusters.json${queryOf({ app, target })}`);
-  const shown = failure === "" ? (answer ?? { problem: "Reading Fleet's objects…" }) : { problem: failure };
+  const shown = failure === "" ? (answer ?? { problem: "Loading cluster status…" }) : { problem: failure };
   const remedies = "problem" in shown ? [] : shown.remedies.filter((it) => it.bundle === (bundle ?? it.bundle));
   return (
     <>
       {remedies.length > 0 && <Remedies remedies={remedies} />}
-      <Section id="clusters" title="Clusters now" aside={<code class="soft">{shellCommand(["signalman", "explain", app])}</code>}>
+      <Section
+        id="clusters"
+        title="Current cluster status"
+        aside={<code class="soft">{shellCommand(["signalman", "explain", app])}</code>}
+      >
         {"problem" in shown ? <p class="soft">{shown.problem}</p> : <Verdict view={shown} page={view} commit={commit} />}
       </Section>
     </>
@@ -25,7 +29,7 @@ export function Clusters({ view, commit }: { view: RolloutView; commit: string }
 
 function Remedies({ remedies }: Pick<ExplanationByCluster, "remedies">) {
   return (
-    <Section id="remedies" title="If a controller owns these fields">
+    <Section id="remedies" title="If a controller manages these fields">
       <div class="list">
         <p>{remedies[0]?.advice}</p>
         {remedies.map(({ bundle, place, yaml }) => (
@@ -45,7 +49,7 @@ function Verdict({ view, page, commit }: { view: ExplanationByCluster; page: Rol
   return (
     <div class="list">
       <p>
-        {view.commit !== commit && "Fleet is at another commit. "}
+        {view.commit !== commit && "Fleet is on a different commit. "}
         <Sha commit={view.commit} /> <strong>{view.verdict}</strong>
       </p>
       {furtherNotes(view, page).map((it) => (
@@ -57,7 +61,7 @@ function Verdict({ view, page, commit }: { view: ExplanationByCluster; page: Rol
             <tr>
               <th>State</th>
               <th>Cluster</th>
-              <th>Waits for</th>
+              <th>Waiting for</th>
             </tr>
           </thead>
           <tbody>

@@ -21,7 +21,7 @@ export function Headline({ view, address, isCurrent }: BoardProps) {
       </h1>
       <p class="row soft" id="counts">
         <span>
-          {address.cluster === undefined ? "What runs where" : `What runs on ${address.cluster}`}
+          {address.cluster === undefined ? "Apps by stage" : `Apps on ${address.cluster}`}
           {address.namespace && `, in ${address.namespace}`}
         </span>
         {counts.length > 1 &&
@@ -31,9 +31,9 @@ export function Headline({ view, address, isCurrent }: BoardProps) {
             </a>
           ))}
       </p>
-      {counts.length === 0 && <p>Try a part of a name, a namespace, a stage, a cluster, a version or a state.</p>}
+      {counts.length === 0 && <p>Search by app name, namespace, stage, cluster, version or state.</p>}
       {unlistedCount > 0 && (
-        <p class="soft">There may be more: {counted(unlistedCount, "stage")} without a full list of clusters.</p>
+        <p class="soft">Some apps may be missing: the cluster list is incomplete for {counted(unlistedCount, "stage")}.</p>
       )}
     </div>
   );
@@ -45,12 +45,12 @@ function verdictOn({ counts, caveats = [], blocks = [] }: BoardView, noun: strin
   const say = (count: number, one: string, many: string) =>
     `${count < total ? `${count} of ` : total > 2 ? "All " : ""}${counted(total, noun)} ${count === 1 ? one : many}`;
   const [worst] = counts;
-  if (worst === undefined) return ["unknown", "No app matches"];
+  if (worst === undefined) return ["unknown", "No matching apps"];
   const { state, count } = worst;
   if (blocks.length > 0) {
     // The apps that are not up to date only wait behind the block.
     const illCount = countOf((it) => needsAttention(it) && it !== "behind");
-    const others = illCount === 0 ? "" : `, and ${counted(illCount, noun)} ${illCount === 1 ? "needs" : "need"} attention`;
+    const others = illCount === 0 ? "" : ` and ${counted(illCount, noun)} ${illCount === 1 ? "needs" : "need"} attention`;
     return ["failed", `${counted(blocks.length, "GitRepo")} ${blocks.length === 1 ? "is" : "are"} blocked${others}`];
   }
   if (state === "removed") return [state, `${counted(count, noun)} removed`];

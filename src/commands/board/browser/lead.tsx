@@ -28,7 +28,7 @@ function Group({ group: { apps, count, cause, error } }: { group: LeadGroup }) {
       {cause !== "" && <p class="cause">{cause}</p>}
       {error !== "" && (
         <details>
-          <summary class="soft">Fleet's whole message</summary>
+          <summary class="soft">Full error</summary>
           <pre>{error}</pre>
         </details>
       )}
@@ -53,7 +53,7 @@ function Line({ app }: { app: LeadApp }) {
             {valuesRemark(version)}
           </span>
         )}
-        <Mark state={state} text={stages.length === 0 ? outcome : `${outcome} on ${listNames(stages, stages.length)}`} />
+        <Mark state={state} text={stages.length === 0 ? outcome : `${outcome} in ${listNames(stages, stages.length)}`} />
         {sinceMs !== undefined && (
           <span class="soft">
             <Since ms={sinceMs} />

@@ -48,7 +48,7 @@ function Page() {
         <div class="problem" role="alert">
           {answer?.view && currentAtMs > 0 && (
             <strong>
-              This is the state of <Time ms={currentAtMs} />, and it may have changed.{" "}
+              This data is from <Time ms={currentAtMs} /> and may be out of date.{" "}
             </strong>
           )}
           {problem}

@@ -1,3 +1,6 @@
+import { stateNames } from "../../../core/history/questions/state-names.ts";
+import { capitalised } from "../../../core/text/letter-case.ts";
+
 /** Paths in a square of 16. Each is drawn on a shape of its tone, so that no state is told by colour alone. */
 const glyphs = {
   check: "M4.8 8.2l2.2 2.2 4.2-4.6",
@@ -20,37 +23,47 @@ const triangle = "M6.7 1.5a1.5 1.5 0 012.6 0l6.4 11.3a1.5 1.5 0 01-1.3 2.2H1.6a1
 
 /** The states of targets, rollouts and clusters, and of the page itself. */
 const states = {
-  deployed: ["Deployed", "good", circle, "check"],
-  ready: ["Ready", "good", circle, "check"],
-  recovered: ["Recovered", "good", triangle, "lowCheck"],
-  deploying: ["Deploying", "busy", circle, "arrow"],
-  updating: ["Updating", "busy", circle, "arrow"],
-  waiting: ["Waiting", "wait", circle, "clock"],
-  paused: ["Paused", "wait", circle, "pause"],
-  heldUp: ["Held up", "wait", square, "pause"],
-  offline: ["Offline", "wait", triangle, "lowDash"],
-  rolledBack: ["Rolled back", "wait", square, "back"],
-  failed: ["Failed", "bad", square, "cross"],
-  degraded: ["Degraded", "bad", triangle, "bang"],
-  silent: ["Silent", "wait", triangle, "bang"],
-  unready: ["Not ready now", "wait", triangle, "bang"],
-  behind: ["Not up to date", "wait", square, "clock"],
-  replaced: ["Replaced", "plain", circle, "skip"],
-  removed: ["Removed", "plain", circle, "dash"],
-  unknown: ["Not known", "plain", square, "dash"],
-  live: ["Live", "good", circle, "pulse"],
-  stale: ["Not current", "bad", triangle, "bang"],
+  deployed: ["good", circle, "check"],
+  ready: ["good", circle, "check"],
+  recovered: ["good", triangle, "lowCheck"],
+  deploying: ["busy", circle, "arrow"],
+  updating: ["busy", circle, "arrow"],
+  waiting: ["wait", circle, "clock"],
+  paused: ["wait", circle, "pause"],
+  heldUp: ["wait", square, "pause"],
+  offline: ["wait", triangle, "lowDash"],
+  rolledBack: ["wait", square, "back"],
+  failed: ["bad", square, "cross"],
+  degraded: ["bad", triangle, "bang"],
+  silent: ["wait", triangle, "bang"],
+  unready: ["wait", triangle, "bang"],
+  behind: ["wait", square, "clock"],
+  replaced: ["plain", circle, "skip"],
+  removed: ["plain", circle, "dash"],
+  unknown: ["plain", square, "dash"],
+  live: ["good", circle, "pulse"],
+  stale: ["bad", triangle, "bang"],
 } as const;
 
 export type State = keyof typeof states;
 
-export const wordOf = (state: State) => states[state][0];
-export const toneOf = (state: State) => states[state][1];
+const names: Readonly<Record<State, string>> = {
+  ...stateNames,
+  ready: "ready",
+  updating: "updating",
+  paused: "paused",
+  offline: "offline",
+  live: "live",
+  stale: "stale",
+};
+
+export const wordOf = (state: State) => capitalised(names[state]);
+export const toneOf = (state: State) => states[state][0];
 export const needsAttention = (state: State) => state === "unknown" || ["bad", "wait"].includes(toneOf(state));
 
 /** The symbol of a state, for use inside an SVG. */
 export function Glyph({ state }: { state: State }) {
-  const [, tone, shape, glyph] = states[state];
+  const [tone, shape, glyph] = states[state];
   return (
     <g class={`glyph ${tone}`}>
       <path class="shape" d={shape} />

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { helmOpNameOf, parseSourceName } from "../../../core/fleet/helm-op.ts";
+import { changeStateNames } from "../../../core/history/questions/state-names.ts";
 import { numberText, plainTitle } from "../../../core/history/recognised.ts";
 import type { PastPullRequest, PastPush, PastRollout } from "../../../core/history/rollout-history.ts";
 import type { BeforeAndAfter, Changes } from "../../../core/verdict/bundles/bundle-changes.ts";
@@ -28,7 +29,7 @@ export function Rollout({ view }: { view: RolloutView }) {
         <div class="halves">
           {helmOpNameOf(parseSourceName(stage.app)?.name ?? "") === null && <PullRequests rollout={rollout} />}
           {rollout.changes && (
-            <Section id="changes" title="Changes since the last success">
+            <Section id="changes" title="Changes since the last successful rollout">
               <Bundles changes={rollout.changes} appNames={appNames} />
             </Section>
           )}
@@ -36,7 +37,7 @@ export function Rollout({ view }: { view: RolloutView }) {
       )}
       {view.isCurrent && <Clusters key={`${stage.app} ${stage.target}`} view={view} commit={commit} />}
       {versions !== undefined && versions.length > 0 && (
-        <Section id="versions" title="Versions with this commit">
+        <Section id="versions" title="Versions in this commit">
           <Versions versions={versions} listedMax={Infinity} />
         </Section>
       )}
@@ -53,7 +54,7 @@ function Heading({ view }: { view: RolloutView }) {
   return (
     <div class="heading">
       <div>
-        <nav class="soft" aria-label="Path">
+        <nav class="soft" aria-label="Breadcrumb">
           <a href={linkTo({})}>All apps</a> / <a href={linkTo({ app: stage.app, bundle: stage.bundle })}>{appName}</a> /{" "}
           {stage.name}
         </nav>
@@ -82,10 +83,11 @@ function Remarks({ view: { rollout, stage, lead, commit, newer, older } }: { vie
   const remarks = [
     rollout === null && (
       <>
-        This commit has changed nothing here, so it has no rollout of its own. The state is that of the stage
+        This commit made no changes in this stage, so it has no rollout. This page shows the state of the stage
         {older && (
           <>
-            , after <a href={linkTo(older)}>its last rollout</a>
+            {" "}
+            after <a href={linkTo(older)}>its last rollout</a>
           </>
         )}
         .
@@ -93,7 +95,7 @@ function Remarks({ view: { rollout, stage, lead, commit, newer, older } }: { vie
     ),
     rollout !== null && rollout.commit !== commit && (
       <>
-        <Sha commit={commit} /> has no rollout of its own. It is part of this one.
+        <Sha commit={commit} /> has no separate rollout. It is included in this rollout.
       </>
     ),
     left !== undefined && (
@@ -105,11 +107,12 @@ function Remarks({ view: { rollout, stage, lead, commit, newer, older } }: { vie
         .
       </>
     ),
-    rollout?.wasFound === true && "It was running already when the history began, so its times are those of that first look.",
+    rollout?.wasFound === true &&
+      "This commit was already deployed when the history started. The times show when Signalman first observed it.",
     newer === undefined && rollout?.failure === undefined && lead.groups.every((it) => it.cause === "") && cause,
     newer === undefined && state === "unknown" && (
       <>
-        No Notification keeps this history any more. Nothing is known after <Time ms={sinceMs} />.
+        No Notification records this history anymore. There is no data after <Time ms={sinceMs} />.
       </>
     ),
   ].filter((it) => it !== false && it !== "");
@@ -126,10 +129,10 @@ function Remarks({ view: { rollout, stage, lead, commit, newer, older } }: { vie
 function Times({ rollout, ranUntilMs }: { rollout: PastRollout; ranUntilMs: number | undefined }) {
   const { startedMs, endedMs, deployedMs, failure, outcome } = rollout;
   const steps = [
-    ["Began", startedMs],
+    ["Started", startedMs],
     ["Deployed", deployedMs],
-    [rollout.isHeldUp === true ? "Held up" : "Failed", failure?.sinceMs],
-    ["Ran well again", failure?.untilMs],
+    [rollout.isHeldUp === true ? "Blocked" : "Failed", failure?.sinceMs],
+    ["Recovered", failure?.untilMs],
     ["Replaced", outcome === "replaced" ? endedMs : undefined],
     ["Ran until", ranUntilMs],
   ] as const;
@@ -151,11 +154,11 @@ function Times({ rollout, ranUntilMs }: { rollout: PastRollout; ranUntilMs: numb
 }
 
 const takenTexts = {
-  rollback: "taken away by a rollback",
-  revert: "taken away by a revert",
-  rewrite: "taken away by rewritten history",
-  overwrite: "failed, and was overwritten by a later change",
-  doubt: "not confirmed: ",
+  rollback: changeStateNames.rolledBack,
+  revert: changeStateNames.reverted,
+  rewrite: `${changeStateNames.rewritten}: removed by a force-push or a branch change`,
+  overwrite: changeStateNames.overwritten,
+  doubt: `${changeStateNames.unconfirmed}: `,
 } as const;
 
 function PullRequests({ rollout }: { rollout: PastRollout }) {
@@ -176,7 +179,7 @@ function PullRequests({ rollout }: { rollout: PastRollout }) {
           item(it, <strong>{takenTexts[it.by] + (it.by === "doubt" ? explainUnconfirmed(it.reason) : "")}</strong>),
         )}
         {mayLackPullRequests === true ? (
-          <li class="soft">Some may be missing: the git host could not be asked, or there were too many.</li>
+          <li class="soft">This list may be incomplete: the git host could not be queried, or there were too many changes.</li>
         ) : (
           brought.length + takenAway.length === 0 && <li class="soft">None.</li>
         )}
@@ -195,7 +198,7 @@ function Bundles({ changes, appNames }: { changes: Changes; appNames: RolloutVie
         <li key={name} class="row">
           <span>
             <strong title={name}>{Object.hasOwn(appNames, name) ? appNames[name] : name}</strong>{" "}
-            {keepsResources === true ? "is no longer managed, and keeps its resources" : kind}
+            {keepsResources === true ? "is no longer managed (its resources are kept)" : kind}
           </span>
           {chartVersion && <Values name="chart" {...chartVersion} />}
           {[...images, ...sources].map((it) => (
@@ -204,7 +207,7 @@ function Bundles({ changes, appNames }: { changes: Changes; appNames: RolloutVie
         </li>
       ))}
       {moreCount > 0 && <li class="soft">and {counted(moreCount, "more bundle")}</li>}
-      {rows.length === 0 && <li class="soft">No bundle has changed.</li>}
+      {rows.length === 0 && <li class="soft">No bundles changed.</li>}
     </ul>
   );
 }

@@ -1,3 +1,4 @@
+import { gateStateName } from "../../../core/history/questions/state-names.ts";
 import { appVersionText, numberText, plainTitle, versionText } from "../../../core/history/recognised.ts";
 import { duration } from "../../explain/duration.ts";
 import { linkTo } from "../address.ts";
@@ -78,7 +79,7 @@ export function LastChange({ stage: { app, bundle, target, current, troubledComm
   if (versions.some((it) => it.version === commit))
     return (
       <p class="soft">
-        <a href={href}>Its rollout</a>
+        <a href={href}>View rollout</a>
       </p>
     );
   const number = lastChange && numberText(lastChange);
@@ -87,7 +88,7 @@ export function LastChange({ stage: { app, bundle, target, current, troubledComm
       <a class="commit" href={href} title={title}>
         {number ? <span class="sha">{number}</span> : <Sha commit={lastChange?.commit ?? commit} />} <bdi>{title}</bdi>
         {title === "" && lastChange === undefined && troubledCommit === undefined && (
-          <span class="soft">The last change is not known</span>
+          <span class="soft">Last change unknown</span>
         )}
       </a>
       {lastChange?.author && (
@@ -107,21 +108,22 @@ function Gate({ gate, commit }: { gate: NonNullable<StageNow["gate"]>; commit: s
       "Gate"
     ) : (
       <>
-        Gate of <Sha commit={gate.commit} />
+        Gate for <Sha commit={gate.commit} />
       </>
     );
-  if (state !== "pending" || opensAtMs === undefined) {
-    const texts = { passed: "is open", failed: "is closed", pending: `needs ${duration(healthyForMs)} of health` };
+  const now = Date.now();
+  const name = gateStateName(gate, now);
+  if (state !== "pending" || opensAtMs === undefined)
     return (
       <p class="gate soft">
-        {subject} {texts[state]}
+        {subject} {name}
+        {state === "pending" && `, soak time ${duration(healthyForMs)}`}
       </p>
     );
-  }
-  const leftMs = opensAtMs - Date.now();
+  const leftMs = opensAtMs - now;
   return (
     <p class="gate soft">
-      {subject} {leftMs > 0 ? `opens in ${duration(leftMs)}, ` : "is not open yet, due "}
+      {subject} {name}, {name === "soaking" ? `${duration(leftMs)} left, until ` : "was due to open "}
       <Time ms={opensAtMs} />
       <progress aria-hidden="true" max={healthyForMs} value={healthyForMs - leftMs} />
     </p>
@@ -129,8 +131,8 @@ function Gate({ gate, commit }: { gate: NonNullable<StageNow["gate"]>; commit: s
 }
 
 export function lacksText({ from, count, versions, isComplete }: NonNullable<StageNow["lacks"]>): string {
-  if (count === 0) return `What it lacks of ${from} is not known`;
-  return `Lacks ${isComplete ? "" : "at least "}${counted(count, versions === undefined ? "change" : "version")} of ${from}`;
+  if (count === 0) return `Differences from ${from} are unknown`;
+  return `${isComplete ? "" : "At least "}${counted(count, versions === undefined ? "change" : "version")} behind ${from}`;
 }
 
 function Lacks({ lacks }: { lacks: NonNullable<StageNow["lacks"]> }) {
@@ -148,7 +150,8 @@ function Lacks({ lacks }: { lacks: NonNullable<StageNow["lacks"]> }) {
         ))}
         {versions?.map(({ version, instead }) => (
           <li key={versionText(version)} title={version.name}>
-            <code>{fullText(version)}</code> ({version.isSetInValues ? "has" : "runs"} <code>{instead.join(", ")}</code>)
+            <code>{fullText(version)}</code> (this stage {version.isSetInValues ? "has" : "runs"}{" "}
+            <code>{instead.join(", ")}</code>)
           </li>
         ))}
         {moreCount > 0 && <li>and {moreCount} more</li>}

@@ -40,7 +40,7 @@ export function Timeline({ view }: { view: AppView }) {
           width={width}
           height={height + axisHeight}
           role="img"
-          aria-label="Timeline of the rollouts. The table below lists them."
+          aria-label="Rollout timeline. The table below lists the same rollouts."
         >
           <Patterns />
           <Axis x={x} width={width} height={height} />
@@ -133,8 +133,8 @@ function Bands({ stage, x, app }: LaneProps & { app: string }) {
   const removedAfter = (ms: number) => Math.min(endMs, ...rollouts.flatMap((it) => it.removedMs ?? []).filter((it) => it >= ms));
   return (
     <>
-      {band("unknown", [firstMs, stage.knownSinceMs], "not known")}
-      {band("unknown", [endMs, now], state === "removed" ? "removed" : "not known")}
+      {band("unknown", [firstMs, stage.knownSinceMs], "unknown")}
+      {band("unknown", [endMs, now], state === "removed" ? "removed" : "unknown")}
       {ran.map((rollout, index) => {
         const { deployedMs = 0 } = rollout;
         const room = x(clearUntil(deployedMs)) - x(deployedMs);
@@ -201,7 +201,7 @@ function Symbols({ stage, x }: LaneProps) {
 
 function Legend({ stages }: { stages: readonly AppStage[] }) {
   const outcomes = new Set(stages.flatMap((stage) => stage.rollouts.map((it) => it.outcome)));
-  const bands = { ran: "running", deploying: "on its way", failing: "failing" };
+  const bands = { ran: "running", deploying: "deploying", failing: "failing" };
   return (
     <ul class="legend">
       {[...outcomes].toSorted().map((it) => (

@@ -43,10 +43,10 @@ async function ask(question: string, signal: AbortSignal): Promise<{ answer: unk
     const { ok, status, type, headers } = response;
     if (ok && headers.get("content-type")?.includes("json") === true) return { answer: (await response.json()) as unknown };
     if (ok || type === "opaqueredirect" || status === 401 || status === 403)
-      return { failure: "A proxy in front of the board refuses this page's requests. Reload the page to log in again." };
-    return { failure: `The board answers with status ${status}. Check that "signalman board" runs, and read its log.` };
+      return { failure: "A proxy in front of the board rejected the request. Reload the page to log in again." };
+    return { failure: `The board returned HTTP ${status}. Check that "signalman board" is running, and see its log.` };
   } catch {
-    return { failure: 'The board does not answer. Check your connection, and that "signalman board" still runs.' };
+    return { failure: 'The board is not responding. Check your connection and that "signalman board" is still running.' };
   }
 }
 

@@ -60,9 +60,9 @@ test("trouble that only Fleet's counts show is told, and is no bundle's state", 
   const fleet = { ready: 2, total: 3, isReadyOn: new Map() };
   const present = { counts: new Map([["fleet-default/platform", fleet]]), silent: [] };
   const text = askHistory("status", [platformHistory], { present }).text();
-  expect([text.match(/deployed/g)?.length, text.match(/Some bundle of platform is not ready now/g)?.length]).toEqual([3, 1]);
+  expect([text.match(/deployed/g)?.length, text.match(/At least one bundle of platform is not ready/g)?.length]).toEqual([3, 1]);
 });
 
 test("bundles that are too many to keep are counted", () => {
-  expect(askHistory("status", [sampleHistory({ bundleCount: 4_000 })]).text()).toContain("its 4000 bundles are too many to list");
+  expect(askHistory("status", [sampleHistory({ bundleCount: 4_000 })]).text()).toContain("too many bundles to list (4000)");
 });

@@ -109,14 +109,14 @@ function presentOfBundle(history: RolloutHistory, stage: Stage): StagePresent {
   if (unreadyCause !== undefined) return { unseenSinceMs, state: "unready", trouble: unreadyCause };
   const isBehindFleet = trouble !== undefined && (state === "behind" || state === "unready");
   if (isBehindFleet && !hasUnhealthyBundle(whole)) return { ...known, state: "behind", trouble };
-  const text = `${whole.gitRepo} fails at ${shortSha(whole.current.commit)}: ${whole.current.cause}`;
+  const text = `${whole.gitRepo} failed at ${shortSha(whole.current.commit)}: ${whole.current.cause}`;
   const failure = { trouble: text, isTroubleOfWhole: true } as const;
   if (state === "failed" && history.isSkipped === true) return { ...known, state: "behind", ...failure };
   // No bundle's history has the error of a Job that has written no Bundle, or that fails for a new folder.
   if (state === "failed" && !hasUnhealthyBundle(whole))
     return { ...known, ...(current.commit !== whole.current.commit && { state: "behind" }), ...failure };
   const isUnexplained = state === "unready" && !hasUnhealthyBundle(whole);
-  return { ...known, trouble: isUnexplained ? `Some bundle of ${whole.gitRepo} is not ready now` : trouble };
+  return { ...known, trouble: isUnexplained ? `At least one bundle of ${whole.gitRepo} is not ready` : trouble };
 }
 
 const unhealthy = new WeakMap<RolloutHistory, boolean>();

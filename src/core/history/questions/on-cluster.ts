@@ -47,11 +47,13 @@ export function contentsOf(all: readonly App[], asked: string, { counts }: Pick<
 function onCluster({ current, running }: RolloutHistory, { name, isBehind }: PlacedCluster): Omit<OnCluster, "name"> {
   if (current.state === "deployed")
     return isBehind
-      ? { runs: undefined, remark: `${name} was left out, and may run an older commit` }
+      ? { runs: undefined, remark: `${name} was excluded and may be running an older commit` }
       : { runs: running, remark: "" };
   if (current.state === "deploying" || current.state === "waiting")
-    return { runs: running, remark: `${name} may have the new commit already` };
-  return isBehind ? { runs: running, remark: "" } : { runs: current, remark: `${name} ran it well when the stage failed` };
+    return { runs: running, remark: `${name} may already have the new commit` };
+  return isBehind
+    ? { runs: running, remark: "" }
+    : { runs: current, remark: `${name} was healthy on this commit when the stage failed` };
 }
 
 /** In the answer about one cluster, a commit has only that cluster's versions. */
@@ -82,11 +84,9 @@ export function remarkOn({ onCluster: own, history, silent }: Stage): string {
     return `${differing.map(versionText).join(", ") || "no other known version"} on ${listNames(some, some.length)}`;
   });
   const ofClusters =
-    own === undefined ? [...groups, names.length === 0 ? "" : `left out: ${listNames(names, names.length)}`] : [own.remark];
+    own === undefined ? [...groups, names.length === 0 ? "" : `excluded: ${listNames(names, names.length)}`] : [own.remark];
   const unlisted =
-    bundleCount !== undefined && bundles === undefined
-      ? `its ${bundleCount} bundles are too many to list: divide the GitRepo`
-      : "";
+    bundleCount !== undefined && bundles === undefined ? `too many bundles to list (${bundleCount}): split the GitRepo` : "";
   return [silentText(silent), ...ofClusters, unlisted].filter(Boolean).join("; ");
 }
 

@@ -22,9 +22,9 @@ export function silentClustersOf(
   });
 }
 
-/** `silent since 08:37 UTC on 02 Jan: north, south`; "" if none is. The time is that of the last one to go silent. */
+/** `offline since 08:37 UTC on 02 Jan: north, south`; "" if none is. The time is that of the last one to go silent. */
 export function silentText(clusters: readonly Omit<SilentCluster, "key">[] = []): string {
   if (clusters.length === 0) return "";
   const sinceMs = clusters.reduce((ms, it) => Math.max(ms, it.lastSeenMs), 0);
-  return `silent since ${dayMinute(sinceMs)}: ${listNames(clusters.map((it) => it.name).sort(), clusters.length)}`;
+  return `offline since ${dayMinute(sinceMs)}: ${listNames(clusters.map((it) => it.name).sort(), clusters.length)}`;
 }

@@ -31,8 +31,8 @@ export function stageInFleet(history: RolloutHistory, live: readonly RolloutHist
   // Where Fleet contradicts the history, the new commit may be the cause.
   const isExcused = state === undefined && settlingTargets.includes(target);
   const lines = [
-    fleet.isRevisionIgnored ? "Fleet deploys the branch while both branch and revision are set; set only one" : "",
-    pollError === undefined ? "" : `Fleet cannot read the repository, and sees no new commits${pollError && `: ${pollError}`}`,
+    fleet.isRevisionIgnored ? "Both branch and revision are set, so Fleet deploys the branch. Set only one of them" : "",
+    pollError === undefined ? "" : `Fleet cannot read the repository to detect new commits${pollError && `: ${pollError}`}`,
     commit === "" || commit === current.commit || isExcused ? "" : `The history is behind Fleet, which is at ${shortSha(commit)}`,
     unexplained,
   ];
@@ -53,9 +53,9 @@ function unexplainedTrouble(
   // Fleet repeats the error of a poll as that of the commit.
   if (applyError !== undefined && pollError === undefined)
     return `Fleet cannot apply its commit${applyError && `: ${applyError}`}`;
-  if (total === 0) return commit ? "Fleet has this GitRepo on no cluster" : "";
+  if (total === 0) return commit ? "This GitRepo targets no clusters" : "";
   const isExplained = isCounted || total - ready <= live.reduce((sum, it) => sum + excusedCount(it), 0);
-  return isExplained ? "" : `Fleet has ${ready}/${total} clusters of this GitRepo ready`;
+  return isExplained ? "" : `Fleet reports ${ready}/${total} clusters ready for this GitRepo`;
 }
 
 /** The number of clusters that the history does not claim to be ready. */

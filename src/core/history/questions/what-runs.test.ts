@@ -9,7 +9,7 @@ import { findWhatRuns } from "./what-runs.ts";
 
 const pendingIn = (history: RolloutHistory) => findWhatRuns("web", appsOf([history])[0]!.stages[0]!).pending;
 const versions = { deployed: { version: "2.4.1" }, version: { version: "2.5.0" } };
-const doubt = "2.4.1 may no longer run on every cluster";
+const doubt = "2.4.1 may no longer be running on every cluster";
 
 test.each<[string, FailedChange, string | undefined]>([
   ["the API server rejects the workload", {}, undefined],

@@ -35,7 +35,7 @@ export function findWhatRuns(appName: string, stage: Stage): { runs: RunningComm
   const caveat =
     ready > 0 && stage.onCluster === undefined
       ? `${version ? appVersionText(version) : "The change"} is ready on ${ready} of ${total} clusters`
-      : `${appVersionText(deployed)} may no longer run${total > 1 && stage.onCluster === undefined ? " on every cluster" : ""}`;
+      : `${appVersionText(deployed)} may no longer be running${total > 1 && stage.onCluster === undefined ? " on every cluster" : ""}`;
   return { runs, pending: { deployed, version, caveat } };
 }
 
