@@ -8,6 +8,11 @@ import { startChromium } from "../test/e2e/page/chromium.ts";
 import { bundles } from "../test/stories/bundles/estate.ts";
 
 const path = join(import.meta.dirname, "../docs/pictures/gitea.png");
+const overQuota = {
+  kind: "applyFails",
+  clusters: ["oslo"],
+  message: 'persistentvolumeclaims "uploads" is forbidden: exceeded quota: storage, requested: 50Gi, used: 80Gi, limited: 100Gi',
+} as const;
 const world = await GiteaStage.start({
   lab: { env: "dev" },
   berlin: { env: "test" },
@@ -23,11 +28,11 @@ try {
   );
   await product.ready();
   await world.notify("deployments", {
-    timing: { settle: "1s", notReadyDeadline: "5s" },
+    timing: { settle: "1s", errorGrace: "10s" },
     targets: stages.map((env) => ({ name: env, match: { clusterSelector: { matchLabels: { env } } } })),
     destinations: [
       { name: "status", gitea: { ...world.account(), commitStatus: {} } },
-      { name: "comment", gitea: { ...world.account(), pullRequestComment: { announceFailures: true } } },
+      { name: "comment", gitea: { ...world.account(), pullRequestComment: {} } },
     ],
   });
   world.fleet.addGitRepo({ name: "platform", paths: ["apps"], repo: platform.url, pollingIntervalMs: 1_000 });
@@ -36,27 +41,29 @@ try {
   const first = platform.git.head("main") ?? "";
   await until("the first commit is deployed", () => isDeployed(first));
   const message = "Release shop 2.4.1";
-  const head = await platform.git.commit(bundles({ "apps/shop": "acme/shop:2.4.1" }), {
+  await platform.git.commit(bundles({ "apps/shop": "acme/shop:2.4.1" }), {
     branch: "upgrade",
     parents: [first],
     message,
     authorName: "developer",
   });
   await platform.merge(await platform.openPullRequest("upgrade", message), "squash");
-  await until(
-    "the pull request is deployed",
-    async () => (await isDeployed(head)) && (await platform.comments(1)).join().includes("dev, test and prod"),
+  const merged = platform.git.head("main") ?? "";
+  const tree = [...(platform.trees.get(merged) ?? [])];
+  platform.trees.set(
+    merged,
+    new Map(tree.map(([folder, it]) => [folder, folder === "apps/shop" ? { ...it, outcome: overQuota } : it])),
   );
-  world.fleet.setHealthy({ gitRepo: "platform", path: "apps/shop", cluster: "oslo" }, false);
-  await until("the failure is shown", async () => (await platform.comments(1)).join().includes("❌ Failed"));
+  await until("the failure is shown", async () =>
+    /✅ Deployed.*✅ Deployed.*❌ Failed/s.test((await platform.comments(1)).join()),
+  );
   const browser = await startChromium({ colorScheme: "light", viewport: { width: 1_200, height: 1_400 } });
   const page = await browser.context.newPage();
   await page.goto(`${world.gitea.url}/acme/platform/pulls/1`, { waitUntil: "networkidle" });
   await page.getByText("Participants").waitFor();
-  const comments = page.locator(".timeline-item.comment", { hasText: "Signalman" });
-  const [top, bottom] = [await comments.first().boundingBox(), await comments.last().boundingBox()];
-  if (top === null || bottom === null) throw new Error("Gitea's page shows no comment");
-  await page.screenshot({ path, clip: { x: 0, y: top.y - 8, width: 884, height: bottom.y + bottom.height - top.y + 8 } });
+  const comment = await page.locator(".timeline-item.comment", { hasText: "Signalman" }).boundingBox();
+  if (comment === null) throw new Error("Gitea's page shows no comment");
+  await page.screenshot({ path, clip: { x: 0, y: comment.y - 8, width: 884, height: comment.height + 8 } });
   await browser.close();
   console.log(path);
 } finally {
