@@ -35,7 +35,7 @@ function sizingTable(): string {
     if (measure === undefined) throw new Error(`${path} lacks "${what}" of the figure ${figure}. Add that figure to --only.`);
     return `| ${label} | ${cellsOf(measure)[1]} |`;
   });
-  return ["| what | measured |", "|---|--:|", ...rows].join("\n");
+  return ["| Measurement | Result |", "|---|--:|", ...rows].join("\n");
 }
 
 function sectionOf({ name, title, result }: Report["results"][number]): string {

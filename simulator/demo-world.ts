@@ -159,7 +159,7 @@ export class DemoWorld {
     const [, named = ""] = description.split("offline: ");
     const isLeftOut = (name: string) => named.includes(name) && !this.fleet.isOnline(name);
     // A success that says that its lines were replaced or changed since claims only that the apps run.
-    const needsLines = !/^Overwritten by |; changed since by /.test(description);
+    const needsLines = !/^Superseded by |; later changed by /.test(description);
     return demoNames.clusters.every((name) => isLeftOut(name) || this.#runs(name, sha, { change, needsLines }));
   }
 

@@ -29,7 +29,7 @@ test("every subcommand has its command", () => {
 test("--help succeeds; a missing or unknown subcommand is an error", () => {
   expect(signalman(["--help"])).toMatchObject({ status: 0, stderr: "" });
   expect(signalman([])).toMatchObject({ status: 2, stdout: "" });
-  const stderr = 'signalman: there is no subcommand "chekc". Did you mean check? See "signalman --help".\n';
+  const stderr = 'signalman: unknown subcommand "chekc". Did you mean check? See "signalman --help".\n';
   for (const args of [["chekc"], ["help", "chekc"]]) expect(signalman(args)).toEqual({ status: 2, stdout: "", stderr });
 });
 
@@ -60,8 +60,8 @@ test("check is a process with an exit code, through a link too", async () => {
     expect({ status, lines: stdout.trimEnd().split("\n") }).toEqual({
       status: 1,
       lines: [
-        '-:1:1: metadata: "metadata" is required. Add it: { name: … }. [MissingField]',
-        '-:1:1: spec: "spec" is required. Add it: an object with "suspend", "timing", "maxOffline", "targetsFrom", "modified", "overrides", "gitRepos", "helmOps", "destinations" or "targets". [MissingField]',
+        '-:1:1: metadata: "metadata" is required. Set it to { name: … }. [MissingField]',
+        '-:1:1: spec: "spec" is required. Set it to an object with "suspend", "timing", "maxOffline", "targetsFrom", "modified", "overrides", "gitRepos", "helmOps", "destinations" or "targets". [MissingField]',
       ],
     });
   } finally {

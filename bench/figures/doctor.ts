@@ -26,7 +26,7 @@ export const doctor: Figure = {
     });
     if (!stdout.includes(`${sizes.clusters.toLocaleString("en")} clusters`))
       throw new Error(`doctor has not read the fleet:\n${stdout}${stderr}`);
-    const [lines, steps] = [stdout.split("\n").length - 1, stderr.split("has read").length - 1];
+    const [lines, steps] = [stdout.split("\n").length - 1, stderr.split(" objects…").length - 1];
     return {
       setting: `${sizes.gitRepos} GitRepos × ${sizes.clusters} clusters, simulated API server; the floor lists and parses`,
       measures: [

@@ -25,12 +25,12 @@ annotations:
       version: v1alpha1
       name: notifications.signalman.dev
       displayName: Notification
-      description: Defines which events of the GitRepos in its namespace are sent to which destinations.
+      description: Defines which GitRepo events in its namespace are sent to which destinations.
     - kind: ClusterNotification
       version: v1alpha1
       name: clusternotifications.signalman.dev
       displayName: ClusterNotification
-      description: Defines which GitRepo events are sent to which destinations, for all namespaces. A Notification overrides it for the GitRepos that it selects, if it has the same name or names it in spec.overrides.
+      description: Defines which GitRepo events in all namespaces are sent to which destinations. A Notification can override it for selected GitRepos by using the same name or by referencing it in spec.overrides.
     - kind: Delivery
       version: v1alpha1
       name: deliveries.signalman.dev
@@ -40,4 +40,4 @@ annotations:
       version: v1alpha1
       name: rollouthistories.signalman.dev
       displayName: RolloutHistory
-      description: What one GitRepo runs on one target, and its last rollouts. Only Signalman writes it.
+      description: The current deployment and recent rollouts of one GitRepo on one target. Only Signalman writes it.

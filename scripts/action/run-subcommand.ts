@@ -26,7 +26,7 @@ export async function runSubcommand(args: readonly string[]): Promise<void> {
 /** npm runs no package's script, and gets neither the workflow's token nor the runner's. */
 function installLibraries(): void {
   const variables = Object.entries(process.env).filter(([name]) => !/^(INPUT_|ACTIONS_|(GITHUB|GH)_TOKEN$)/.test(name));
-  console.log("::group::Install Signalman's libraries (a release's tag needs no install)");
+  console.log("::group::Install Signalman's dependencies (not needed with a release tag)");
   // The Node on the PATH runs only npm, so it may be too old for the libraries.
   const command =
     "npm ci --omit=dev --ignore-scripts --engine-strict=false --prefer-offline --no-audit --no-fund --loglevel=error";
@@ -34,7 +34,7 @@ function installLibraries(): void {
   console.log("::endgroup::");
   if (status === 0) return;
   console.log(
-    `::error title=Signalman::npm ci ended with ${status}. Name a release's tag (vVERSION) in "uses", or give this runner npm (actions/setup-node) and access to its registry.`,
+    `::error title=Signalman::npm ci exited with code ${status}. Use a release tag (vVERSION) in "uses", or install npm on this runner (actions/setup-node) and allow access to the registry.`,
   );
   process.exit(2);
 }

@@ -11,7 +11,7 @@ import { statesOf } from "../world/comment-table.ts";
  * so, if it was merged while its GitRepo was reported on. The second check skips:
  * - worlds in which a Notification or a GitRepo was created or deleted, because a merge may predate first sight;
  * - repositories in which the host hid a commit until the product stopped waiting;
- * - merges before any process had stored the GitRepo's stream (docs/guarantees.md, first sight).
+ * - merges before any process had stored the GitRepo's stream (docs/guarantees.md, delivery).
  */
 export const conversations: Checker = (world) => [...world.gitHub.trespasses.map(trespass), ...unsaid(world)];
 

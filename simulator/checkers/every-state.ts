@@ -222,7 +222,7 @@ function outcomes(world: SimulatedWorld, listener: Listener, { sha: commit, ...w
 
 /**
  * A commit that already runs at first sight is not reported. First sight happens again if a GitRepo is created again, or if a
- * former process's write of the stream arrived after its successor had read the store (docs/reference/guarantees-in-detail.md#first-sight).
+ * former process's write of the stream arrived after its successor had read the store (docs/reference/guarantees-in-detail.md#discovery).
  */
 function isKnown(world: SimulatedWorld, { stream, gitRepo, told }: Listener, { fromMs, begunMs }: SeenSpan): boolean {
   const { addedMs = -Infinity } = gitRepo;

@@ -10,7 +10,7 @@ export interface StreamOfGitRepo {
 }
 
 /**
- * True if a process could treat the final state as existing before first sight (docs/guarantees.md, first sight). A process that
+ * True if a process could treat the final state as existing before first sight (docs/guarantees.md, delivery). A process that
  * starts after the stream was stored knows the earlier reports, and must report any difference.
  */
 export function isFirstSight(world: ObservedWorld, { gitRepo, commit, mayBeOld }: FinalState, stream: StreamOfGitRepo): boolean {

@@ -23,7 +23,9 @@ export function gate(world: SimulatedWorld, times: GateTimes): readonly Violatio
     return earnedMs + world.unseenMs >= healthyForMs ? [] : [broken(status, `is green after ${earnedMs} of ${healthyForMs} ms`)];
   });
   const last = new Map(statuses.map((it) => [`${it.context} ${it.sha}`, it]));
-  const shut = [...last.values()].filter((it) => it.state === "pending" && /^Passes (?:by|when) /.test(it.description));
+  const shut = [...last.values()].filter(
+    (it) => it.state === "pending" && /^Passes by | to stay healthy for /.test(it.description),
+  );
   const kept = [...last.values()].filter((it) => it.state === "success" && wasTakenBack(world, it, statuses));
   return [...early, ...[...shut, ...kept].map((it) => broken(it, `is left at "${it.description}"`))];
 }

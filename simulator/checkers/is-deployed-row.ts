@@ -14,7 +14,7 @@ interface Merged {
  * lines, and "Not confirmed" only if it lacks one of its apps.
  */
 export function isDeployedRow(row: string, { repository, sha, commit }: Merged): boolean {
-  if (row.startsWith("↪️ Overwritten") || row.startsWith("↩️ Reverted by ")) return !repository.lines.isWholeIn(sha, commit);
+  if (row.startsWith("↪️ Superseded") || row.startsWith("↩️ Reverted by ")) return !repository.lines.isWholeIn(sha, commit);
   if (row.startsWith("⚠️ Not confirmed")) return hasLostApp(repository, sha, commit);
   return row.includes("➖ No changes") || row.includes("Deployed");
 }

@@ -23,5 +23,7 @@ export const falseRejections: Checker<SimulatedWorld> = ({ access, ledger }) => 
 };
 
 function isRejectedWebhook(stream: string): boolean {
-  return stream.includes('"destinationType":"webhook"') && /"lastError":"[^"]* answered (?:40[0134]|410)\b/.test(stream);
+  return (
+    stream.includes('"destinationType":"webhook"') && /"lastError":"[^"]* (?:answered|returned) (?:40[0134]|410)\b/.test(stream)
+  );
 }

@@ -26,8 +26,8 @@ interface Observed {
 }
 
 /**
- * A request has the platform's secrets only if every field that the tenant has changed is open to it. This follows "What a tenant
- * may override" in docs/reference/configuration.md, and imports nothing from the product.
+ * A request has the platform's secrets only if every field that the tenant has changed is open to it. This follows "Tenant
+ * overrides" in docs/reference/configuration.md, and imports nothing from the product.
  */
 export function secretsGuarded({ platform, override, hasGrant, uses }: Observed): readonly string[] {
   const leaks = uses.flatMap((use) =>

@@ -63,7 +63,7 @@ function isTrueOfOwnApps(world: ObservedWorld, status: Status, leftOut: number):
       .of(gitRepo)
       .some((it) => it.sha !== sha && it.fromMs <= ms && it.toMs > repository.commit(sha).pushedMs);
     const span = [isReplaced || saysDrift(status) ? -Infinity : sinceMs - world.unseenMs - graceMaxMs, ms] as const;
-    const needsNoLines = own.length === 0 || /^Overwritten|; changed since/.test(description);
+    const needsNoLines = own.length === 0 || /^Superseded|; later changed/.test(description);
     return [...repository.commits.values()]
       .filter((it) => (own.length > 0 && repository.lines.isWholeIn(sha, it.sha)) || (needsNoLines && it.contains.has(sha)))
       .some((it) => held(world, { gitRepo, target: "", sha: it.sha, span, leftOut, apps }));

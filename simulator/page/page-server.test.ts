@@ -84,7 +84,7 @@ describe("the page's server", () => {
   test("reports the remedy if its port is taken", async () => {
     const port = Number(new URL(server.url).port);
     const second = startPageServer({ port, view: () => ({}) as DemoView, acts: new Map(), onAct: () => {} });
-    await expect(second).rejects.toThrow(`Port ${port}, the page's, is taken. Remedy: --port=0 takes a free one.`);
+    await expect(second).rejects.toThrow(`Port ${port} is already in use. Pass --port=0 to use a free port.`);
   });
 
   test("sends a viewer the current view, and the new view after a change", async () => {

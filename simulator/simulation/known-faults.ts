@@ -77,7 +77,7 @@ function isPausedBehindFailedJob({ text }: Violation, world: SimulatedWorld): bo
 function isReplacedAfterSharedFailure({ text }: Violation, { ledger, repositories }: SimulatedWorld): boolean {
   const commits = repositories.flatMap((it) => [...it.commits]);
   const [sha = "", merge] =
-    commits.find(([, it]) => text.includes(`${it.pullRequest?.headSha} says "Failed, then overwritten by `)) ?? [];
+    commits.find(([, it]) => text.includes(`${it.pullRequest?.headSha} says "Failed, then superseded by `)) ?? [];
   const isOfMark = (it: Status) => it.sha === merge?.pullRequest?.headSha && text.startsWith(`${it.context} `);
   const hasRun = ledger.of("status").some((it) => isOfMark(it) && it.state === "success");
   return !hasRun && commits.some(([, it]) => !it.isGood && it.contains.has(sha));

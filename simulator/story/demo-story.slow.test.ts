@@ -73,7 +73,7 @@ describe("the world of the demo", () => {
     postStatus(head(), "success");
     narrator.tellRequests();
     narrator.stop();
-    expect(lines.join("\n")).toContain(`${head().slice(0, 7)} Ready, really on 0 of 3 clusters`);
+    expect(lines.join("\n")).toContain(`${head().slice(0, 7)} Ready; actually running on 0 of 3 clusters`);
     expect(lines.join("\n")).toContain(`Signalman  ${head().slice(0, 7)} success: said`);
     expect(lines.join("\n")).toContain(`201 POST /repos/acme/shop/statuses/${head()}`);
   });
@@ -117,7 +117,7 @@ describe("a story", () => {
   test("that times out fails, and names the step and the unmet expectation", async () => {
     const step = { title: "Something", act: async () => [expectStatus(head(), "success", /Deployed/)] };
     const playing = playStory(world, [step], { onStep: () => {}, patienceMs: 20, signal: never });
-    await expect(playing).rejects.toThrow(/"Something" was not seen through in 20 ms[^]*the status of .* is success, Deployed/);
+    await expect(playing).rejects.toThrow(/"Something" did not finish within 20 ms[^]*the status of .* is success, Deployed/);
   });
 
   test("that is aborted ends at once", async () => {
@@ -134,7 +134,7 @@ describe("the demo's promises are broken by", () => {
     const promises = new Promises(world);
     addGitRepo();
     postStatus(head(), "success");
-    expect(promises.broken()).toEqual([expect.stringMatching(/^success was said while 0 clusters held/)]);
+    expect(promises.broken()).toEqual([expect.stringMatching(/^success was reported while 0 clusters ran/)]);
   });
 
   test("a success that leaves out a cluster without naming it, or names one that is online", async () => {
@@ -166,7 +166,7 @@ describe("the demo's promises are broken by", () => {
     const newer = await world.push({ "web/x.yaml": "tea: 2" }, { message: "Two" });
     await expect.poll(() => world.clustersWith(newer)).toBe(3);
     expect([older, newer].map((it) => world.bearsOut(newer, "Deployed", it))).toEqual([false, true]);
-    expect(world.bearsOut(newer, "Overwritten by 1234567; web deployed", older)).toBe(true);
+    expect(world.bearsOut(newer, "Superseded by 1234567; web deployed", older)).toBe(true);
   });
 
   test("a success for a commit that no cluster has yet, but not for the one that still runs", async () => {
@@ -184,13 +184,13 @@ describe("the demo's promises are broken by", () => {
     deliver("b", 3);
     deliver("b", 3);
     deliver("c", 2);
-    expect(promises.broken()).toEqual(["b was accepted twice", "sequence 3 came after 3", "sequence 2 came after 3"]);
+    expect(promises.broken()).toEqual(["b was accepted twice", "sequence 3 arrived after 3", "sequence 2 arrived after 3"]);
   });
 
   test("a status that is left pending", () => {
     const promises = new Promises(world);
     postStatus(head(), "pending");
-    expect(promises.broken()).toEqual([`${head().slice(0, 7)} is left pending: said`]);
+    expect(promises.broken()).toEqual([`${head().slice(0, 7)} is still pending: said`]);
   });
 
   test("nothing in a correct run", async () => {

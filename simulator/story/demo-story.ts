@@ -180,8 +180,8 @@ function rollback(known: Known): readonly StoryStep[] {
           expectStatus(known.newest, "success", everywhere),
           expectStatus(known.slow, "success", everywhere),
           // The first quick commit has changed its prices.
-          ...[sha, headSha].map((it) => expectStatus(it, "success", /deployed to staging and production; changed since by /)),
-          expectComment(number, /web was deployed .*; changed since by /),
+          ...[sha, headSha].map((it) => expectStatus(it, "success", /deployed to staging and production; later changed by /)),
+          expectComment(number, /web was deployed .*; later changed by /),
           expectAnnouncement(number, /Now:.* web was deployed/),
           expectFleetShows(known.newest),
         ];

@@ -7,7 +7,8 @@ export const gateContext = `gate/${demoNames.namespace}/${demoNames.gitRepo}`;
 
 /** Adds a gate, and waits until it opens for the commit that runs. A real one takes minutes or days. */
 export const gateStep = {
-  title: "A gate is added. This status succeeds after the commit has been healthy on every cluster for 3 s",
+  title:
+    "A promotion gate is added. Its commit status succeeds after the commit has been healthy on every cluster for a soak time of 3 s",
   act: async ({ objects, repository }: DemoWorld): Promise<readonly Expectation[]> => {
     const spec = {
       ...demoJudging,

@@ -140,7 +140,7 @@ describe("the clusters of the current rollout", () => {
     const waitsFor = [having(/^shop\S*: resources are not ready/)];
     expect(await clustersOf("")).toMatchObject({
       commit,
-      verdict: "not deployed yet; 0 of 24 clusters ready, 24 updating",
+      verdict: "deploying; 0 of 24 clusters ready, 24 updating",
       clusters: names.slice(1).map((name) => ({ name, status: "updating", waitsFor })),
     });
   });

@@ -96,7 +96,7 @@ test("a stage that the targets spell in another way is pointed at", async () => 
   expect(await run(["-"], filtered('stage == "Prod"'))).toMatchObject({
     code: 0,
     stdout: expect.stringMatching(
-      /^-:10:22: .* Did you mean "prod"\? .* exist: "staging", "prod"\. \[UnknownStage\]\n$/,
+      /^-:10:22: .* Did you mean "prod"\? .* Existing stages: "staging", "prod"\. \[UnknownStage\]\n$/,
     ) as string,
   });
   // Clusters and folders may give further stages, which a file does not show.
@@ -183,7 +183,7 @@ describe("which objects", () => {
     const status = "    - name: a\n      github: { commitStatus: {} }\n";
     const two = `${good.replace(/ {4}- name: chat[^]*$/, status)}${status.replace("name: a", "name: b")}`;
     expect((await run(["-"], two)).stdout).toMatchInlineSnapshot(`
-      "-:7:3: spec.destinations: Destination "b" is not sent for GitRepo fleet-default/GITREPO: Notification fleet-default/deployments, destination "a" writes the commit status "fleet/fleet-default/GITREPO" already. Keep one of them, or select other GitRepos. [ContextConflict]
+      "-:7:3: spec.destinations: Destination "b" is skipped for GitRepo fleet-default/GITREPO: Notification fleet-default/deployments, destination "a" already writes the commit status "fleet/fleet-default/GITREPO". Keep one of them, or select other GitRepos. [ContextConflict]
       "
     `);
     expect(await run(["-"], `${two}      suspend: true\n`)).toMatchObject({ code: 0, stdout: "" });

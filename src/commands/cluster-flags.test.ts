@@ -36,7 +36,7 @@ describe("explain", () => {
     async (args) => {
       const env = await inAnotherContext(addUsualFleet(await start("signalman.dev")));
       const { exitCode, stdout } = await runCommand(explain, [...args.split(" "), "--context=rancher"], "", env);
-      expect(stdout).toContain("\n  ready; cannot be confirmed without Signalman; clusters: 3/3 ready\n");
+      expect(stdout).toContain("\n  ready, but not confirmed by Signalman; 3 of 3 clusters ready\n");
       expect(exitCode).toBe(0);
     },
   );
@@ -44,7 +44,7 @@ describe("explain", () => {
   test("a sick GitRepo is no success before the install, and an unconfirmed one is none after it", async () => {
     const stage = addUsualFleet(await start());
     const explained = (name: string) => runCommand(explain, [`fleet-default/${name}`], "", { KUBECONFIG: stage.kubeconfig });
-    expect(await explained("search")).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("not deployed yet") });
+    expect(await explained("search")).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("deploying;") });
     await stage.install();
     expect((await explained("shop")).exitCode).toBe(1);
   });

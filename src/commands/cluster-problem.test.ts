@@ -98,8 +98,8 @@ describe("common first errors and their remedies", () => {
     await cluster();
     await change(({ users }) => users.forEach((it) => (it.user = {})));
     expect(await said()).toMatchInlineSnapshot(`
-      "1 signalman explain: clusters.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "clusters" in API group "fleet.cattle.io" at the cluster scope. explain reads beyond your namespace. Use an administrator's kubeconfig, or run "signalman status", which the role signalman-viewer allows. [ClusterForbidden]
-      1 signalman explain: gitrepos.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "gitrepos" in API group "fleet.cattle.io" in the namespace "fleet-default". explain reads beyond your namespace. Use an administrator's kubeconfig, or run "signalman status", which the role signalman-viewer allows. [ClusterForbidden]
+      "1 signalman explain: clusters.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "clusters" in API group "fleet.cattle.io" at the cluster scope. explain requires cluster-wide read access. Use an administrator's kubeconfig, or run "signalman status", which only requires the role signalman-viewer. [ClusterForbidden]
+      1 signalman explain: gitrepos.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "gitrepos" in API group "fleet.cattle.io" in the namespace "fleet-default". explain requires cluster-wide read access. Use an administrator's kubeconfig, or run "signalman status", which only requires the role signalman-viewer. [ClusterForbidden]
       1 signalman render: clusters.fleet.cattle.io is forbidden: User "system:anonymous" cannot list resource "clusters" in API group "fleet.cattle.io" at the cluster scope. Ask your cluster administrator for this permission, or use another kubeconfig. [ClusterForbidden]
       "
     `);
@@ -142,14 +142,14 @@ describe("common first errors and their remedies", () => {
     await cluster((group) => group !== "signalman.dev");
     expect(await said()).toMatchInlineSnapshot(`
       "1 fleet-default/shop  (no commit yet)
-        not deployed yet; clusters: 0/0 ready
-        waits for (A: Fleet, B: a bundle, C: a cluster):
-          A  Fleet has not seen a commit yet
-          A  Fleet has not looked at the GitRepo's latest change
-          A  the Job that applies the commit was not seen to end
-          B  the commit brought no bundles
+        deploying; 0 of 0 clusters ready
+        waiting for:
+          Fleet has not seen a commit yet
+          Fleet has not processed the GitRepo's latest change
+          the Job that applies the commit was not observed to finish
+          the commit produced no bundles
       1 signalman explain: the cluster has no clusternotifications.signalman.dev. "signalman doctor" prints the command that installs Signalman and its CRDs. [KindMissing]
-      0 signalman render: history and pull requests are omitted: Signalman has neither a GitHub App nor a token. Set APP_ID and PRIVATE_KEY, or GITHUB_TOKEN. "signalman setup" makes a GitHub App
+      0 signalman render: history and pull requests are omitted: Signalman has neither a GitHub App nor a token. Set APP_ID and PRIVATE_KEY, or GITHUB_TOKEN. To create a GitHub App, run "signalman setup"
       signalman render: Notification fleet-default/deployments, destination "status" sends nothing: fleet-default/shop is still deploying, so GitRepoReady does not apply; "signalman explain fleet-default/shop" shows what it is waiting for
       "
     `);

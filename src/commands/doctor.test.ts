@@ -120,7 +120,7 @@ describe("before the install", () => {
     stage.cluster("tokyo", { env: "prod" }, new Date(Date.now() - 600_000).toISOString());
     expect((await stage.doctor()).stdout).not.toMatch(/^Clusters /m);
     stage.fleetConfig("v0.16.1", "1m");
-    expect((await stage.doctor()).stdout).toMatch(/^Clusters silent since .*: tokyo$/m);
+    expect((await stage.doctor()).stdout).toMatch(/^Clusters offline since .*: tokyo$/m);
   });
 
   test("a large fleet fits on a screen, and -o wide shows all", async () => {

@@ -117,7 +117,7 @@ targets:
         defaults: events GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack; order latest; github.commitStatus.group gitRepo; github.commitStatus.pullRequestHeads true; timing.settle 15s; timing.errorGrace 3m; timing.notReadyDeadline 10m; timing.maxHold 10m; modified failure
 
       Not sent because of errors:
-        Notification fleet-default/broken: spec.destinations[0].webhook.url: This is not a URL. Begin with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host. [InvalidUrl]
+        Notification fleet-default/broken: spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host. [InvalidUrl]
 
       Notifications that do not select this GitRepo (spec.gitRepos):
         Notification fleet-default/others

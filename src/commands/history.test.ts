@@ -60,10 +60,10 @@ test("tells a pull request that was overwritten from one that is in doubt", asyn
   ] as const;
   const { shown } = await historyTerminal([sampleHistory({ rollouts: [rollout(3, { takenAway })] })]);
   expect(await shown(history, "shop")).toContain(
-    "  overwrites #1\n  #2 is not confirmed: Signalman cannot show that this change runs\n",
+    "  overwrites #1\n  #2 is not confirmed: Signalman cannot verify that this change is deployed\n",
   );
-  expect(await shown(status, "--pull-request=1")).toMatch(/failed, then overwritten .* 512572f overwrote its lines/);
-  expect(await shown(status, "--pull-request=2")).toMatch(/not confirmed .* Signalman cannot show/);
+  expect(await shown(status, "--pull-request=1")).toMatch(/failed, then superseded .* 512572f overwrote its lines/);
+  expect(await shown(status, "--pull-request=2")).toMatch(/not confirmed .* Signalman cannot verify/);
 });
 
 test("without a name it lists every GitRepo, and with an object's name one target", async () => {
@@ -155,11 +155,11 @@ test("a wrong time or name says what to write", async () => {
     exit 2
     signalman history: --at "2026-11-03" is in the future: it is now 2026-11-02 22:30:00 UTC. Check the time zone. [InvalidSetting]
     exit 2
-    signalman history: takes one GitRepo, as NAMESPACE/NAME or NAME, and found "shop", "14:30". Put a time with spaces in quotes. [WrongArguments]
+    signalman history: expected one GitRepo (NAMESPACE/NAME or NAME), but found "shop", "14:30". Quote a time that contains spaces. [WrongArguments]
     exit 2
-    signalman history: there is no history of fleet-default/shpo. Did you mean fleet-default/shop?
+    signalman history: there is no history for fleet-default/shpo. Did you mean fleet-default/shop?
     exit 1
-    signalman history: there is no history of fleet-default/nothing. "signalman status -A" lists the GitRepos that have one. Any other needs a Notification with "history: {}" that selects it.
+    signalman history: there is no history for fleet-default/nothing. "signalman status -A" lists the GitRepos that have a history. To record one, select the GitRepo in a Notification with "history: {}".
     exit 1"
   `);
 });

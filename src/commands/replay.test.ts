@@ -21,7 +21,7 @@ spec:
   expect(await runCommand(replay, [recording, "--notification", "-"], wrong)).toMatchInlineSnapshot(`
     {
       "exitCode": 1,
-      "stderr": "-:7:17: spec.destinations[0].github.commitStats: There is no field "commitStats" here. Did you mean "commitStatus"? [UnknownField]
+      "stderr": "-:7:17: spec.destinations[0].github.commitStats: Unknown field "commitStats". Did you mean "commitStatus"? [UnknownField]
     -:7:7: spec.destinations[0].github: github has none of commitStatus, checkRun, pullRequestComment, deployment and repositoryDispatch. Add one of them. [DestinationType]
     ",
       "stdout": "",
@@ -71,7 +71,7 @@ test("each message that a problem blocks is reported once on standard error", as
   expect(exitCode).toBe(1);
   expect(stderr).toMatchInlineSnapshot(`
     "signalman replay: Notification fleet-default/deployments, destination "when" does not send GitRepoReady for fleet-default/s01: "when" cannot be evaluated: index 3 out of bounds [0, -1) [ConditionFailed]
-    signalman replay: Notification fleet-default/deployments, destination "hook" does not send GitRepoReady for fleet-default/s01: The template of webhook.body failed at line 1, column 1: The rendered template is not JSON: Unexpected token '}', "{"next": }" is not valid JSON [TemplateFailed]
+    signalman replay: Notification fleet-default/deployments, destination "hook" does not send GitRepoReady for fleet-default/s01: The template in webhook.body failed at line 1, column 1: The rendered template is not JSON: Unexpected token '}', "{"next": }" is not valid JSON [TemplateFailed]
     "
   `);
 });
@@ -144,7 +144,7 @@ test.each(["0.16.1-01-first-deploy", "0.13.15-02-second-commit"])(
   async (name) => {
     const lines = await replayedAs(name, "ClusterOffline, GitRepoReady");
     expect(lines).toContain("GitRepoReady");
-    expect(lines.filter((it) => /ClusterOffline|does not check in/.test(it))).toEqual([]);
+    expect(lines.filter((it) => /ClusterOffline|is not checking in/.test(it))).toEqual([]);
   },
 );
 

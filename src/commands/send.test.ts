@@ -53,7 +53,7 @@ test("--name is in the event and the stream", async () => {
 test("a sign-in page with 203 is a refusal", async () => {
   stage.receiver.behave({ kind: "status", status: 203, body: "<html><title>Sign in</title></html>" });
   const { exitCode, stderr } = await sent("--destination=plain");
-  expect([exitCode, stderr]).toEqual([1, expect.stringContaining("the token is wrong or has expired")]);
+  expect([exitCode, stderr]).toEqual([1, expect.stringContaining("the token is invalid or has expired")]);
 });
 
 describe("what send shows is what the receiver got", () => {
@@ -134,10 +134,10 @@ test("what was not delivered: 1, and why", async () => {
   }
   expect(told.join("")).toMatchInlineSnapshot(`
     "1 signalman send: Notification fleet-default/deployments, destination "chat" was not delivered: Secret fleet-default/hook does not exist. Create it with the key "token". [SecretMissing]
-    1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks answered 401. Check auth and its Secret. [Unauthorized]
-    1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks answered 503; send does not retry, but the installed Signalman would [Retrying]
+    1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks returned 401. Check auth and its Secret. [Unauthorized]
+    1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks returned 503; send does not retry, but the installed Signalman would [Retrying]
     1 signalman send: Notification fleet-default/deployments, destination "plain" may not have been delivered: lost the connection to hooks (UND_ERR_SOCKET) [Retrying]
-    1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks answered 302: redirects are not followed. Use the URL that the receiver redirects to. [Refused]
+    1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks returned 302: redirects are not followed. Use the URL that the receiver redirects to. [Refused]
     1 signalman send: Notification fleet-default/deployments, destination "plain" was not delivered: hooks refused the connection (ECONNREFUSED); send does not retry, but the installed Signalman would [Retrying]
     "
   `);
@@ -199,7 +199,7 @@ spec: { destinations: [{ name: one, webhook: { url: "${stage.receiverUrl}" } }, 
   expect(await running).toBe(1);
   expect(stage.receiver.requests.length).toBe(1);
   expect(stderr.replaceAll(new URL(stage.receiverUrl).host, "hooks")).toMatchInlineSnapshot(`
-    "signalman send: Notification fleet-default/deployments, destination "one" may not have been delivered: the request to hooks was stopped [Retrying]
+    "signalman send: Notification fleet-default/deployments, destination "one" may not have been delivered: the request to hooks was canceled [Retrying]
     signalman send: interrupted before completion.
     "
   `);

@@ -139,7 +139,7 @@ describe("which requests are accepted", () => {
     expect(await exitCode).toBe(1);
     expect(maskUrls(terminal.text)).toMatchInlineSnapshot(`
       "Open http://127.0.0.1 in a browser on this machine, and continue to GitHub. Press Ctrl-C to cancel.
-      signalman setup: GitHub did not return the GitHub App's keys: GitHub does not know the code: it was used, or is older than an hour. Run setup again. If this attempt created a GitHub App, delete it on GitHub.
+      signalman setup: GitHub did not return the GitHub App's keys: GitHub rejected the code: it was already used or is more than an hour old. Run setup again. If this attempt created a GitHub App, delete it on GitHub.
       "
     `);
     expect(github.world.requests.filter((it) => it.method === "POST")).toHaveLength(1);

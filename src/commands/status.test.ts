@@ -237,7 +237,7 @@ describe("where a change is", () => {
     expect(await shown(status, "helmop/db", "--commit", "1.2.1")).toMatchInlineSnapshot(`
       "oci://example.com/db 1.2.1
       APP        STATE                    SINCE     DETAIL
-      helmop/db  deployed, changed since  12 h ago  a later commit may have undone it; the stage is
+      helmop/db  deployed, later changed  12 h ago  a later commit may have undone it; the stage is
                                                     running 1.2.10"
     `);
   });
@@ -257,17 +257,17 @@ test("wrong usage says what is allowed, and asks no cluster", async () => {
   const answers = [];
   for (const args of calls) answers.push(await shown(status, ...args));
   expect(answers.join("\n")).toMatchInlineSnapshot(`
-    "signalman status: --pull-request "twelve" is not a pull request. Write 12, '#12', acme/shop#12, or its URL. [InvalidSetting]
+    "signalman status: --pull-request "twelve" is not a pull request. Use 12, '#12', acme/shop#12, or its URL. [InvalidSetting]
     exit 2
-    signalman status: --commit "main" is neither 4 to 64 characters of a SHA, the URL of a commit, nor the version of a chart. Use "git rev-parse" to resolve a branch or a tag. [InvalidSetting]
+    signalman status: --commit "main" is not a SHA (4 to 64 characters), a commit URL or a chart version. Use "git rev-parse" to resolve a branch or a tag. [InvalidSetting]
     exit 2
     signalman status: --pull-request and --commit cannot be used together. Remove one of them. [SettingConflict]
     exit 2
     signalman status: --output "yaml" is not one of text, wide, json. [InvalidSetting]
     exit 2
-    signalman status: takes one GitRepo, as NAMESPACE/NAME or NAME, and found "a", "b". [WrongArguments]
+    signalman status: expected one GitRepo (NAMESPACE/NAME or NAME), but found "a", "b". [WrongArguments]
     exit 2
-    signalman status: team-a/blog is not in the namespace team-b. Leave out -n. [SettingConflict]
+    signalman status: team-a/blog is not in the namespace team-b. Omit -n. [SettingConflict]
     exit 2
     signalman status: the kubeconfig has no context "taem". Did you mean team? [ClusterCredentials]
     exit 1"

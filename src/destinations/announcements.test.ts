@@ -86,7 +86,7 @@ const edits = () => under.github.world.requests.filter((it) => it.method === "PA
 
 test.each([
   [deployed, "✅ shop is deployed to 3 clusters"],
-  [sampleRow({ state: "reverted", by: "#3" }), "↩️ This change of shop was reverted on 3 clusters by #3"],
+  [sampleRow({ state: "reverted", by: "#3" }), "↩️ This change to shop was reverted on 3 clusters by #3"],
 ])("when the failure ends, the announcement says so and mentions nobody: %#", async (row, verdict) => {
   for (const it of [deployed, failed, { ...failed, failed: 2 }, sampleRow({ state: "inProgress" })]) await show(it);
   expect(announced()?.[0]).toBe("@bob ❌ shop failed");

@@ -158,7 +158,7 @@ describe("commits that were replaced", () => {
     await apply(message("GitRepoDeploying", { commitResults: replaced("waiting") }));
     await apply(message("GitRepoReady", { commitResults: replaced("deployed") }));
     expect(shown(under.github.first).slice(1)).toEqual([
-      `pending Replaced by ${commit.slice(0, 7)}; waiting for it`,
+      `pending Replaced by ${commit.slice(0, 7)}; waiting for its outcome`,
       `success Deployed with ${commit.slice(0, 7)} to 40/40 clusters`,
     ]);
   });

@@ -52,7 +52,7 @@ describe("requests are signed as Standard Webhooks 1.0 says (oracle: the package
         kind: "park",
         code: "SecretMissing",
         reason:
-          'Secret fleet-default/hook has no signing secret (whsec_ and the base64 of 24 to 64 bytes), under the key "token". ' +
+          'Secret fleet-default/hook has no valid signing secret (whsec_ followed by the base64 encoding of 24 to 64 bytes) (key "token"). ' +
           "Fix the value; Signalman checks again within a minute.",
       });
       expect(sent).toEqual([]);

@@ -42,5 +42,7 @@ function keyOf(value: string, refuse: (why: string) => never): Buffer {
   const key = Buffer.from(text, "base64");
   const isBase64 = /^[A-Za-z0-9+/]+={0,2}$/.test(text);
   if (isBase64 && key.length >= signingKeyBytesMin && key.length <= signingKeyBytesMax) return key;
-  return refuse(`no signing secret (whsec_ and the base64 of ${signingKeyBytesMin} to ${signingKeyBytesMax} bytes)`);
+  return refuse(
+    `no valid signing secret (whsec_ followed by the base64 encoding of ${signingKeyBytesMin} to ${signingKeyBytesMax} bytes)`,
+  );
 }

@@ -125,12 +125,12 @@ describe("an invalid certificate or key parks the stream, and is not shown", () 
     ["ca", "hunter2", "no certificate (PEM)"],
     ["ca", pem, "no certificate (PEM)"],
     ["cert", pem, "no certificate (PEM)"],
-    ["key", "hunter2", "no private key without a passphrase (PEM)"],
+    ["key", "hunter2", "no unencrypted private key (PEM)"],
     ["key", "", 'a private key that does not match the certificate under "cert"'],
   ])("%s: %j", async (key, value, why) => {
     const secrets = { ca: authority.certificate, cert: client.certificate, key: client.key, [key]: value || server.key };
     const outcome = await outcomeOf({ tls: showing }, { secrets });
-    const reason = `Secret fleet-default/hook has ${why}, under the key "${key}". Fix the value; Signalman checks again within a minute.`;
+    const reason = `Secret fleet-default/hook has ${why} (key "${key}"). Fix the value; Signalman checks again within a minute.`;
     expect(outcome).toEqual({ kind: "park", code: "SecretMissing", reason });
     expect(JSON.stringify(outcome)).not.toContain("hunter2");
   });

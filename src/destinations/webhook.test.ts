@@ -132,12 +132,12 @@ describe("credentials come from Secrets, when they are used", () => {
     [
       "an empty one",
       "\n",
-      'Secret fleet-default/hook has an empty value, under the key "token". Fix the value; Signalman checks again within a minute.',
+      'Secret fleet-default/hook has an empty value (key "token"). Fix the value; Signalman checks again within a minute.',
     ],
     [
       "one with a line end inside",
       "hunter2\r\nx: y",
-      'Secret fleet-default/hook has characters that are not allowed in a header, under the key "token". Fix the value; Signalman checks again within a minute.',
+      'Secret fleet-default/hook has characters that are not allowed in a header (key "token"). Fix the value; Signalman checks again within a minute.',
     ],
   ])("%s parks the stream, and nothing is sent", async (_, value, reason) => {
     const { outcome, sent } = await send({ auth: { kind: "bearer", secret: token } }, { secrets: { token: value } });
@@ -186,7 +186,7 @@ describe("a template that fails parks the stream with line and column, and nothi
   test.each([
     ['{"a": {{json comit}}}', 'The template in webhook.body failed at line 1, column 14: There is no field "comit" here.'],
     ['{"a": ', "The template in webhook.body failed at line 1, column 1: The rendered template is not JSON: "],
-    ["{{#if}}", "The template in webhook.body failed at line 1, column 8: The template ends too early"],
+    ["{{#if}}", "The template in webhook.body failed at line 1, column 8: Unexpected end of template"],
   ])("%s", async (body, reason) => {
     const { outcome, sent } = await send({ format: "template", body });
     expect(outcome).toEqual({ kind: "park", code: "TemplateFailed", reason: expect.stringContaining(reason) as string });

@@ -89,7 +89,7 @@ describe("the relation between two commits", () => {
     const answer = await hostWith(github.octokit("wrong")).relation({ repository, base: github.first, head: "a" }, signal);
     expect(answer).toMatchObject({
       kind: "unavailable",
-      reason: expect.stringContaining("Check the GitHub App's key") as string,
+      reason: expect.stringContaining("Check the GitHub App's private key") as string,
     });
   });
 

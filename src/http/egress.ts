@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
 import ipaddr from "ipaddr.js";
 
-/** Where requests may go (docs/guide/security.md#where-requests-may-go). */
+/** Where requests may go (docs/guide/security.md#outbound-requests). */
 export interface EgressSettings {
   /** True: private ranges are refused too (`--strict-egress`). */
   readonly strict: boolean;

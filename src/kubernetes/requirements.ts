@@ -83,7 +83,7 @@ export async function findLacks(
         missing.filter((it) => it.group === resources.notifications.group),
         ownRemedy,
       ),
-      ...(forbidden.length === 0 ? [] : [`Signalman lacks permission to ${listed(forbidden)}. ${rightsRemedy}`]),
+      ...(forbidden.length === 0 ? [] : [`Signalman does not have permission to ${listed(forbidden)}. ${rightsRemedy}`]),
     ],
     unreachable: other === undefined || other === null ? [] : [`A request to the API server failed: ${other.message}.`],
   };

@@ -73,7 +73,7 @@ export const rolloutHistorySpecSchema = z
       .describe(
         "The target's clusters. key is NAMESPACE/NAME, if it differs from name. isBehind marks a cluster that has not run the current commit successfully.",
       ),
-    paths: z.array(text).optional().describe("The first folders that the GitRepo reads. Absent for the whole repository."),
+    paths: z.array(text).optional().describe("The first folders that the GitRepo reads. Omitted for the entire repository."),
     summary: z
       .object({ runs: text, state: text, clusters: text, since: text, cause: text })
       .describe("The columns shown by kubectl get."),

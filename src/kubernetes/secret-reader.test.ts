@@ -111,8 +111,8 @@ describe("a Secret without the label", () => {
   });
 
   test.each([
-    ["default", {}, /holds a cluster's credentials/],
-    ["fleet-default", { kubeConfigSecretNamespace: "default" }, /holds a cluster's credentials/],
+    ["default", {}, /contains cluster credentials/],
+    ["fleet-default", { kubeConfigSecretNamespace: "default" }, /contains cluster credentials/],
     ["fleet-default", {}, /^t$/],
     ["team-a", { kubeConfigSecretNamespace: "default" }, /^t$/],
   ])("whose name a Cluster in %s has as kubeConfigSecret, with %j, gives %s", async (namespace, spec, result) => {

@@ -29,7 +29,7 @@ export class SecretMissingError extends Error {
 }
 
 export function outOfReach(namespace: string): SecretFinding {
-  const text = `may not be read. Grant "get" on it to Signalman's ServiceAccount: with Helm, add ${namespace} to secrets.namespaces`;
+  const text = `cannot be read. Grant "get" on it to Signalman's ServiceAccount: with Helm, add ${namespace} to secrets.namespaces`;
   return { fault: "outOfReach", text };
 }
 

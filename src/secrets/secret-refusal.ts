@@ -24,13 +24,11 @@ export async function refusalOf(secret: RawObject, { requiresLabel, isKubeconfig
   const offer = shellCommand(["kubectl", ...offerArguments({ namespace, name })]);
   const reserved = (found: string): SecretFinding => ({
     fault: "reserved",
-    text: `${found}. Name a Secret that was made for this destination. If this one is meant to be sent, its owner runs: ${offer}`,
+    text: `${found}. Use a Secret created for this destination. To allow this Secret anyway, its owner must run: ${offer}`,
   });
-  if (reservedType.test(type)) return reserved(`has the type ${type}, which holds a cluster's own credentials or values`);
-  if (looksLikeKubeconfig(secret) || (await isKubeconfig(namespace, name))) return reserved("holds a cluster's credentials");
-  return requiresLabel
-    ? { fault: "unlabelled", text: `lacks the label that offers it to Signalman. If it is meant for that, run: ${offer}` }
-    : null;
+  if (reservedType.test(type)) return reserved(`has the type ${type}, which contains cluster credentials or values`);
+  if (looksLikeKubeconfig(secret) || (await isKubeconfig(namespace, name))) return reserved("contains cluster credentials");
+  return requiresLabel ? { fault: "unlabelled", text: `is not labeled for use by Signalman. To allow it, run: ${offer}` } : null;
 }
 
 /** The arguments of kubectl with which the owner of a Secret offers it to Signalman. */

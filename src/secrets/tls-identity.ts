@@ -24,7 +24,7 @@ async function clientIdentity(
 ): Promise<NonNullable<TlsIdentity["client"]>> {
   const shown = await secrets.read(certificate, certificates);
   const secret = await secrets.read(key, (value, refuse) => {
-    const parsed = parse(() => createPrivateKey(value)) ?? refuse("no private key without a passphrase (PEM)");
+    const parsed = parse(() => createPrivateKey(value)) ?? refuse("no unencrypted private key (PEM)");
     // `shown` is not masked here: if it were, the key would be masked too, and this callback would not run.
     const isPair = new X509Certificate(shown).checkPrivateKey(parsed);
     return isPair ? value : refuse(`a private key that does not match the certificate under "${certificate.key}"`);

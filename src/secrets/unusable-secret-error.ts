@@ -9,9 +9,7 @@ export class UnusableSecretError extends Error {
 
   constructor(reference: SecretReference, why: string) {
     const { namespace, name, key } = reference;
-    super(
-      `Secret ${namespace}/${name} has ${why}, under the key "${key}". Fix the value; Signalman checks again within a minute.`,
-    );
+    super(`Secret ${namespace}/${name} has ${why} (key "${key}"). Fix the value; Signalman checks again within a minute.`);
     this.reference = reference;
     this.why = why;
   }

@@ -159,7 +159,7 @@ export const settingsTable = {
     fallback: false,
     usedBy: ["run"],
     description:
-      "Exports the gauge signalman_app_failing, which exposes the names of failing apps to anyone who can read the metrics.",
+      "Exports gauges for failing apps and offline clusters, which expose app and cluster names to anyone who can read the metrics.",
   },
   strictEgress: {
     flag: "strict-egress",

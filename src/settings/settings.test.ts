@@ -162,11 +162,11 @@ describe("refusal to start", () => {
       # GHE_HOST with a scheme
       InvalidSetting: GHE_HOST is not a valid hostname. Omit https:// and any path.
       # a key that is none
-      InvalidSetting: PRIVATE_KEY holds no private key. Use the .pem file that GitHub gave for the GitHub App, as it is or in base64.
+      InvalidSetting: PRIVATE_KEY does not contain a private key. Use the .pem file that GitHub generated for the GitHub App, either unchanged or base64-encoded.
       # a key's file that is not there
-      InvalidSetting: PRIVATE_KEY_PATH names /nowhere.pem, which cannot be read (ENOENT). Set it to the GitHub App's .pem file.
+      InvalidSetting: PRIVATE_KEY_PATH points to /nowhere.pem, which cannot be read (ENOENT). Set it to the GitHub App's .pem file.
       # an address range that is none
-      InvalidSetting: --allow-egress "10.0.0.0/99" is neither a CIDR, an address nor a host suffix. Allowed: "10.0.0.0/8", "fd00::/8", "192.0.2.7", "corp.example.com".
+      InvalidSetting: --allow-egress "10.0.0.0/99" is not a CIDR, an IP address or a host suffix. Allowed: "10.0.0.0/8", "fd00::/8", "192.0.2.7", "corp.example.com".
       # nothing to run
       SettingConflict: --no-app and --no-watcher together leave nothing to run. Remove one of them.
       # a port that is none

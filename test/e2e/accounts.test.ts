@@ -186,7 +186,7 @@ test("an override with another apiUrl inherits no token, and Signalman's own tok
   const evil = `${stage.gitHubUrl}/evil`;
   await notify("levels", [{ name: "status", github: { commitStatus: {}, apiUrl: evil } }]);
   await until("it is refused", async () => (await condition("levels", "Ready")).startsWith("False"));
-  expect(await condition("levels", "Ready")).toContain("github.apiUrl needs github.auth");
+  expect(await condition("levels", "Ready")).toContain("github.apiUrl requires github.auth");
   await secret("tenant", { token: "eve-token" });
   const own = { name: "status", github: { commitStatus: {}, ...byToken("tenant") } };
   await stage.client.patch(`${notifications}/levels`, { spec: { destinations: [own] } });

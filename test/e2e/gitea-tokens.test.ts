@@ -28,9 +28,9 @@ test("a wrong token, another server and a missing right each show within a minut
   const sha = await blog.merge(await blog.openPullRequest("post", "Post"), "squash");
   await complains(/^False .*Gitea 401.*Check that the token/);
   await use({ ...world.account(), apiUrl: world.stage.receiverUrl });
-  await complains(/^False .*not the expected JSON. Check that .* is a Gitea/);
+  await complains(/^False .*unexpected JSON. Check that .* is a Gitea/);
   await use(world.account("reader"));
-  await complains(/^False Refused: Gitea 403.*Give the token the scopes/);
+  await complains(/^False Refused: Gitea 403.*Grant the token the scopes/);
   await use(world.account());
   await isDeployed(sha);
   await eventually(() => blog.comments(1)).toEqual([expect.stringContaining("is deployed")]);

@@ -74,14 +74,14 @@ test.each(["merge request", "merged results"] as const)("in a %s pipeline the jo
   const { post, start } = await mergeRequest();
   post("success", "Healthy for 2h on 3/3 clusters");
   expect(await start(kind).ended).toEqual({ exitCode: 0, log: "success  Healthy for 2h on 3/3 clusters\n" });
-  post("canceled", "Replaced by 4f2a91c before it passed");
-  expect(await start(kind).ended).toEqual({ exitCode: 1, log: "error    Replaced by 4f2a91c before it passed\n" });
+  post("canceled", "Replaced by 4f2a91c before the gate passed");
+  expect(await start(kind).ended).toEqual({ exitCode: 1, log: "error    Replaced by 4f2a91c before the gate passed\n" });
 });
 
 test("the job holds while the commit is only deployed, and passes with the gate", async () => {
   const { post, start } = await mergeRequest();
   post("success", "Deployed to 3/3 clusters", "fleet/fleet-default/shop-staging");
-  post("running", "Passes once it has been healthy on every cluster for 2h");
+  post("running", "Waiting for the commit to be healthy on every cluster for 2h");
   const { log, ended } = start("merged results");
   await expect.poll(log, { timeout: 30_000 }).toContain("pending");
   post("success", "Healthy for 2h on 3/3 clusters");

@@ -90,7 +90,7 @@ test("for Gitea it asks for the token and not for an App, and may read that Secr
 test("an upgrade says that the board is closed, and the flags in the notes open it", async () => {
   const policy = "kubectl get networkpolicy signalman-board --namespace=signalman --output=jsonpath={.spec.ingress}";
   const notes = await shell(`${install} --reuse-values --set board.enabled=true`);
-  expect(notes).toMatch(/The board is closed.*\nRancher's menu entry.* time out/);
+  expect(notes).toMatch(/Access to the board is blocked.*\nRequests from the Rancher menu.* time out/);
   // A new user turns the board on by an upgrade too.
   expect(notes).not.toMatch(/version/i);
   expect(await shell(policy)).toBe("");
@@ -98,7 +98,7 @@ test("an upgrade says that the board is closed, and the flags in the notes open 
   await shell(`${install} ${/--reset-then-reuse-values .*/.exec(notes)?.[0] ?? "--none"}`);
   expect(await shell(`${install} --reuse-values`)).toContain("is open to the sources in board.from");
   expect(JSON.parse(await shell(policy))).toMatchObject([{ from: [{ ipBlock: { cidr: "10.42.0.0/32" } }] }]);
-  expect(await shell(`${install} --reuse-values --set-json 'board.from=[]'`)).toContain("The board is closed");
+  expect(await shell(`${install} --reuse-values --set-json 'board.from=[]'`)).toContain("Access to the board is blocked");
   expect(await shell(policy)).toBe("");
 });
 

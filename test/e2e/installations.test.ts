@@ -99,8 +99,8 @@ test("two unnamed installations that write one context are warned, with the reme
   await early.commit("shop");
   await until("it warns", () => laterEvents(early).length > 0);
   expect(laterEvents(early)[0]?.replace(/commit \w{7}/, "commit SHA")).toBe(
-    `Warning OtherWriter: Something else also writes the status "fleet/fleet-default/shop" of GitRepo fleet-default/shop: it replaced ours on commit SHA. ` +
-      `If two installations of Signalman follow this repository, give each its own SIGNALMAN_NAME (the chart's value "name").`,
+    `Warning OtherWriter: Another client also writes the status "fleet/fleet-default/shop" for GitRepo fleet-default/shop: it overwrote the status from Signalman on commit SHA. ` +
+      `If two installations of Signalman report to this repository, set a different SIGNALMAN_NAME for each (chart value "name").`,
   );
   expect(early.warnings("OtherWriter", "SIGNALMAN_NAME")).not.toEqual([]);
 });

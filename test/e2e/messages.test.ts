@@ -72,7 +72,7 @@ test("a chat refuses with status 200: a condition has the reason without the tok
   fleet.addGitRepo("slack");
   await until("it says why", async () => (await delivering("slack")).startsWith("False Refused"));
   const told = await delivering("slack");
-  expect(told).toContain("refused the message: channel_not_found for ***.");
+  expect(told).toContain("rejected the message: channel_not_found for ***.");
 
   const change = {
     spec: {

@@ -66,6 +66,6 @@ describe("outages", () => {
     await stage.pollUntil(recording, isTold);
     expect(stage.reported(recording).statuses).toEqual(told.statuses);
     expect(stage.repeatedStatuses(recording)).toEqual([]);
-    expect(standby.log.some((line) => line.includes("took the lease"))).toBe(true);
+    expect(standby.log.some((line) => line.includes("acquired the lease"))).toBe(true);
   });
 });

@@ -93,7 +93,7 @@ test("setup ends before an App is registered if it could not fetch the keys", as
   const { code, text } = await signalman(["setup", "--port=0"], env).ended;
   expect(code).toBe(1);
   expect(text).toMatch(
-    /^signalman setup: \S+ does not answer: the proxy answered 407\. Set its user and password in HTTPS_PROXY/,
+    /^signalman setup: \S+ is unreachable: the proxy returned 407\. Set its username and password in HTTPS_PROXY/,
   );
 });
 

@@ -81,7 +81,7 @@ test("the guide's trial pages, although no app fails", async () => {
   expect(monitoring.pages()).toEqual([nobodyWorks]);
   monitoring.scrape([metrics.url]);
   await until("the trial arrives", () => monitoring.pages().includes("on-call@example.com FleetAppFailing trial"));
-  expect(monitoring.mails.flatMap((it) => it.lines)).toContain("summary = This is a trial. No app fails.");
+  expect(monitoring.mails.flatMap((it) => it.lines)).toContain("summary = This is a test alert. No app is failing.");
 });
 
 test("the link in the mail leads to the app and its cause", async () => {

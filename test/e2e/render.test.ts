@@ -132,7 +132,7 @@ describe("render --gitrepo", () => {
     );
     annotate(null);
     expect(muted).toMatchObject({ code: 0, stdout: "" });
-    expect(muted.stderr).toContain("sends nothing: the annotation signalman.dev/suspend of fleet-default/shop mutes it");
+    expect(muted.stderr).toContain("sends nothing: it is muted by the annotation signalman.dev/suspend on fleet-default/shop");
   });
 
   test("fails for a missing GitRepo, and suggests a name", async () => {

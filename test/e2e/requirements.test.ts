@@ -28,7 +28,7 @@ test("a replica that lacks a permission or a CRD is not ready and says why, unti
   };
   const says = (pattern: RegExp) => expect.poll(answer, { timeout: 60_000 }).toMatch(pattern);
 
-  await says(/^503 [^]*Signalman lacks permission to get namespace kube-system, .* and \d+ more\. Apply the roles/);
+  await says(/^503 [^]*Signalman does not have permission to get namespace kube-system, .* and \d+ more\. Apply the roles/);
   for (const manifest of await readManifests(join(root, "deploy/signalman.yaml")))
     await apply(client, manifest, { dryRun: false });
   await says(/^503 [^]*This cluster has no clusters\.fleet\.cattle\.io, .*\. Install Fleet/);

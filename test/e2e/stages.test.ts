@@ -34,7 +34,9 @@ async function shownStages(): Promise<readonly string[]> {
 
 test("the condition names the spelling that the filter misses", async () => {
   await until("the warning is there", () => stage.condition("pay", "Ready").includes("production"));
-  expect(stage.condition("pay", "Ready")).toMatch(/^True .*Did you mean "production"\?.* exist: "dev", "production"\.$/);
+  expect(stage.condition("pay", "Ready")).toMatch(
+    /^True .*Did you mean "production"\?.* Existing stages: "dev", "production"\.$/,
+  );
 });
 
 function rendered(when: string, gitRepo = "pay") {

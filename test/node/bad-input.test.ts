@@ -40,7 +40,7 @@ test("without its Secret, or with one that lacks a key, it says which variables 
   await untilLogged(/signalman setup.* registers .*Secret signalman-github-app/);
   const { PRIVATE_KEY: _, ...others } = keys;
   await writeSecret(others);
-  await untilLogged(/PRIVATE_KEY.* set.*key of the GitHub App/);
+  await untilLogged(/PRIVATE_KEY.* set.*GitHub App's private key/);
 });
 
 test("without Fleet's CRDs or its own, Signalman is not ready and logs why, until they are installed", async () => {
@@ -57,7 +57,7 @@ test("new Pods log a missing permission, and the old Pods keep running until it 
   const before = (await pods()).map(({ metadata }) => metadata.name);
   await shell(`kubectl get clusterrole signalman --output=yaml | sed '/^  - bundles$/d' | kubectl replace --filename=-
     kubectl rollout restart deployment/signalman --namespace=${namespace}`);
-  await untilLogged(/lacks permission to list bundles\.fleet\.cattle\.io.*roles/);
+  await untilLogged(/does not have permission to list bundles\.fleet\.cattle\.io.*roles/);
   expect((await pods()).filter(isReady).map(({ metadata }) => metadata.name)).toEqual(before);
   await shell(`kubectl apply -k deploy/ && ${rolledOut}`);
 });

@@ -72,7 +72,9 @@ test("an uninstall right after the first install deletes the entries, except one
 
 test("a first install that was refused works once the entry is corrected", async () => {
   const misplaced = { metadata: { name: "hook", namespace: "absent" }, spec: plain };
-  await expect(deploy([misplaced])).rejects.toThrow("notifications[0] has the namespace absent, which this cluster lacks");
+  await expect(deploy([misplaced])).rejects.toThrow(
+    "notifications[0] has the namespace absent, which does not exist in this cluster",
+  );
   await expect(deploy([entry("early"), entry("hook", { ...plain, suspend: "maybe" })])).rejects.toThrow("spec.suspend");
   await deploy([entry("hook")]);
   expect(await added()).toEqual({ hook: plain });
@@ -101,10 +103,10 @@ test("the notes name each fault of a Secret, and their remedies work as printed"
   };
   const notes = await deploy([everywhere({ destinations: [{ name: "hook", webhook }] })]);
   expect(notes.match(/(?<=The Secret )[^:]+/g)).toEqual([
-    'fleet-default/token of notifications[0] has no key "token"',
-    "fleet-default/token of notifications[0] needs a label",
-    "signalman/slack of notifications[0] does not exist",
-    "signalman/slack of notifications[0] needs a label",
+    'fleet-default/token (used by notifications[0]) has no key "token"',
+    "fleet-default/token (used by notifications[0]) needs a label",
+    "signalman/slack (used by notifications[0]) does not exist",
+    "signalman/slack (used by notifications[0]) needs a label",
   ]);
   for (const [command] of notes.matchAll(/(?<=: )kubectl .*/g)) await shell(command);
   const [flags = ""] = /--reset-then-reuse-values --set 'secrets.*/.exec(notes) ?? [];

@@ -67,7 +67,7 @@ test("before the install, it shows the fleet, and its command labels a cluster t
   await until("it names the sick app", async () => /search: has an error on .*oslo/.test(await shell("bin/signalman doctor")));
   expect(await readme.runs("bin/signalman doctor")).toContain("Signalman is not installed.");
   await until("shop is ready", async () =>
-    (await shell(`bin/signalman explain shop -n ${workspace} || true`)).includes("3/3 ready"),
+    (await shell(`bin/signalman explain shop -n ${workspace} || true`)).includes("3 of 3 clusters ready"),
   );
   expect(await shell(`bin/signalman explain shop -n ${workspace}`)).not.toContain("not deployed");
   await mend("ProductionByDefault", "berlin, lisbon, oslo");
@@ -85,7 +85,7 @@ test("1: the chart is installed before the GitHub App is made", async () => {
   await shell("kubectl wait clusternotification/deployments --for=condition=Delivering=False");
   expect(await shell("kubectl get clusternotifications")).toMatch(/^deployments +True +Valid +False +NotInstalled /m);
   expect((await diagnosis()).exitCode).toBe(1);
-  await mend("NotInstalled", "neither a GitHub App nor a token");
+  await mend("NotInstalled", "no GitHub App or token");
   for (const name of ["shop", "search"]) stage.github.install(`acme/${name}`);
   await until("it has loaded the keys", async () => (await diagnosis()).exitCode === 0);
   await reports();
@@ -118,7 +118,7 @@ test("3: the Secret is made again without its label, and a page waits for it", a
   const pending = `kubectl get notification pagerduty ${inWorkspace} --output=jsonpath={.status.streams.pending}`;
   await until("the page waits", async () => Number(await shell(pending)) > 0);
   expect(pages()).toHaveLength(before);
-  await mend("SecretMissing", "lacks the label");
+  await mend("SecretMissing", "does not have the label");
   await shell(`kubectl wait notification/pagerduty ${inWorkspace} --for=condition=Delivering --timeout=60s`);
   expect(
     pages()
@@ -148,7 +148,7 @@ test("5: the pager and its Secret are copied to fleet-local, where `send` warns 
   );
   expect(sent).toMatch(/was delivered\n.*warning: .*secrets\.namespaces/);
   await shell("kubectl wait notification/pagerduty --namespace=fleet-local --for=condition=Delivering=False");
-  await mend("SecretMissing", "may not read the Secret fleet-local/pagerduty");
+  await mend("SecretMissing", "does not have permission to read the Secret fleet-local/pagerduty");
   await isSound();
 });
 
@@ -187,7 +187,7 @@ test("9: an upgrade names an image that was never pushed", async () => {
 
 test("10: a clean-up has deleted its ClusterRoleBinding", async () => {
   await shell("kubectl delete clusterrolebinding signalman");
-  await mend("MissingPermission", "lacks permission");
+  await mend("MissingPermission", "does not have permission");
   await isSound();
   await reports();
 });

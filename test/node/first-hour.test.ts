@@ -78,9 +78,7 @@ test("it leads on to a Slack message, with a tenant's rights for the Notificatio
   expect(await page.runs("signalman status", { KUBECONFIG: tenant })).toContain("shop");
   await shell(`kubectl delete rolebinding tenant --namespace=${workspace}`);
   expect(await page.runs("signalman doctor")).toContain("0 errors");
-  expect(await refusal(`KUBECONFIG=${tenant} bin/signalman doctor -n ${workspace}`)).toContain(
-    "Whether all can arrive is not known",
-  );
+  expect(await refusal(`KUBECONFIG=${tenant} bin/signalman doctor -n ${workspace}`)).toContain("The result is incomplete");
   page.isDone();
 });
 
@@ -135,12 +133,12 @@ test("the board opens through the service proxy, with all namespaces, and its ac
     kubectl get rollouthistory shop --namespace=${workspace} --output=yaml |
       sed 's/^  namespace: .*/  namespace: team-b/; /^  resourceVersion:/d; /^  uid:/d' | kubectl create --filename=-`);
   const guide = new Reader("docs/reference/board.md", "The board in the cluster");
-  expect(await guide.runs("board.enabled=true")).toContain("The board is closed");
+  expect(await guide.runs("board.enabled=true")).toContain("Access to the board is blocked");
   // A policy never shuts out a Pod's own node, and there is only one. So its effect cannot be seen here.
   const sources = `kubectl get networkpolicy signalman-board --namespace=${namespace} --output=jsonpath='{.spec.ingress[*].from[*].ipBlock.cidr}'`;
   expect((await shell(sources)).trim()).toBe("");
   await guide.runs("kubectl get nodes");
-  expect(await guide.runs("board.from")).not.toContain("The board is closed");
+  expect(await guide.runs("board.from")).not.toContain("Access to the board is blocked");
   expect((await shell(sources)).trim()).toBe("10.42.0.0/32");
   guide.isDone();
   const proxy = `/api/v1/namespaces/${namespace}/services/http:signalman-board:80/proxy/`;

@@ -51,14 +51,14 @@ test("the values install on a cluster without the CRDs, and the notes miss nothi
   expect(await shell("kubectl get crds")).not.toContain("signalman.dev");
   await new Reader("README.md", "Install").runs("docker build");
   const env = { GITHUB_API_URL: stage.gitHubUrl, SLACK_URL: `${stage.receiverUrl}/slack`, ROUTING_KEY: "key" };
-  const guide = new Reader(page, "The install in git", env);
+  const guide = new Reader(page, "Install with Fleet", env);
   await guide.runs("kubectl create secret");
   await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: "fleet-local" } });
   await shell("kubectl apply --dry-run=server --filename=-", { input: markedYaml("gitrepo") });
   await deploy(helm.values);
   guide.skips("--server-side=false");
   expect(await guide.runs("helm get notes")).toMatch(
-    /The next commit that Fleet deploys is reported.*deployments.*pagerduty.*slack/s,
+    /The next commit that Fleet deploys will be reported.*deployments.*pagerduty.*slack/s,
   );
   guide.isDone();
 });

@@ -95,7 +95,7 @@ test("the package and `setup` lead to the release's chart, and `doctor` names th
 
   await type(`! ${install} --timeout=5s`);
   const [cause] = await findErrors();
-  expect(cause?.message).toMatch(/does not run.*needs the label team.*podLabels/);
+  expect(cause?.message).toMatch(/is not running.*needs the label team.*podLabels/);
 });
 
 test("the guide's install with that label runs the release's image, and a commit gets its status", async () => {
@@ -103,7 +103,7 @@ test("the guide's install with that label runs the release's image, and a commit
   for (const command of ["npm install", "signalman setup"]) page.skips(command);
   const { fillIn } = page;
   page.fillIn = (block) => `${fillIn(block).trimEnd()} --set commonLabels.team=platform`;
-  expect(await page.runs("helm upgrade --install")).toContain("The next commit that Fleet deploys is reported.");
+  expect(await page.runs("helm upgrade --install")).toContain("The next commit that Fleet deploys will be reported.");
   page.isDone();
   expect(new Set((await pods()).map((it) => it.spec.containers[0]?.image))).toEqual(new Set([`${owner}/signalman:${version}`]));
 
@@ -119,7 +119,7 @@ test("the guide leads on to a Slack message, and to a page", async () => {
   await slack.runs("signalman recipe slack");
   await expectStatus();
   await until("Slack has a message", () => bodiesAt("slack").join().includes("shop is deployed"));
-  expect(await open(firstHour, "See what runs where").runs("signalman status")).toContain("shop");
+  expect(await open(firstHour, "See what is deployed").runs("signalman status")).toContain("shop");
 
   const blocks = readDocuments().find((it) => it.file === paging)?.blocks ?? [];
   const pager = blocks.find(({ text }) => text.includes("preset: pagerduty"))?.text ?? "";

@@ -16,7 +16,7 @@ import { Stage, outside } from "./stage.ts";
 
 // The node is the management cluster, and also Fleet's cluster berlin. Fleet is played, so the test applies its manifests.
 
-const page = new Reader("docs/guide/workloads.md", "Causes from Pods");
+const page = new Reader("docs/guide/workloads.md", "Pod diagnostics");
 const namespaces = [...Object.keys(cases), "shop"].join(" ");
 const commits = new Map<string, string>();
 const faces: HttpFace[] = [];

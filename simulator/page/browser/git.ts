@@ -69,7 +69,7 @@ function commit({ sha: name, subject, atMs, pullRequest, isHead, isOnBranch, sta
         : element(
             "p",
             { class: "note" },
-            element("strong", {}, gate.state === "success" ? "Gate open" : "Gate not open"),
+            element("strong", {}, gate.state === "success" ? "Gate passed" : "Gate not passed"),
             `: ${gate.description}`,
           ),
     ),

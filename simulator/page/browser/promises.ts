@@ -28,13 +28,19 @@ export function order({ promises }: DemoView): readonly HTMLElement[] {
     element("h2", {}, "In git order"),
     figure({ kept: count - outOfOrder, of: count }, "webhooks arrived in order"),
     promises.overtaken === null
-      ? element("p", { class: "note" }, "Merge two pull requests quickly to see the second rollout replace the first.")
+      ? element("p", { class: "note" }, "Merge two pull requests quickly to see that they are reported in order.")
       : overtaken(promises.overtaken),
   ];
 }
 
 function overtaken({ commit, subject, description }: OvertakenView): HTMLElement {
-  return element("p", { class: "note" }, "A newer commit replaced ", sha(commit), ` “${subject}”. Its status: “${description}”.`);
+  return element(
+    "p",
+    { class: "note" },
+    "A newer commit arrived before ",
+    sha(commit),
+    ` “${subject}” was deployed. Its status: “${description}”.`,
+  );
 }
 
 /** The "Nothing lost" card: the webhooks that arrived, and what became of the messages that were pending at a crash. */

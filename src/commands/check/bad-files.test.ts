@@ -101,8 +101,8 @@ test("each error has a position, the value found and a remedy", () => {
     7:6: This is a non-breaking space, possibly copied from a web page. Use a regular space. [InvalidYaml]
 
     # a name with a no-break space
-    6:14: spec.destinations[0].name: "name" is required. Add it: a string. [MissingField]
-    6:7: spec.destinations[0]["name\\u{a0}"]: There is no field "name\\u{a0}" here. Did you mean "name"? [UnknownField]
+    6:14: spec.destinations[0].name: "name" is required. Set it to a string. [MissingField]
+    6:7: spec.destinations[0]["name\\u{a0}"]: Unknown field "name\\u{a0}". Did you mean "name"? [UnknownField]
 
     # a no-break space after a colon
     4:6: This is a non-breaking space, possibly copied from a web page. Use a regular space. [InvalidYaml]
@@ -111,8 +111,8 @@ test("each error has a position, the value found and a remedy", () => {
     1:1: This line is a Markdown code fence. Remove it and the closing fence. [InvalidYaml]
 
     # a mark of byte order in the middle
-    10:14: apiVersion: "apiVersion" is required. Add it: "signalman.dev/v1alpha1". [MissingField]
-    10:1: ["\\u{feff}apiVersion"]: There is no field "\\u{feff}apiVersion" here. Did you mean "apiVersion"? [UnknownField]
+    10:14: apiVersion: "apiVersion" is required. Set it to "signalman.dev/v1alpha1". [MissingField]
+    10:1: ["\\u{feff}apiVersion"]: Unknown field "\\u{feff}apiVersion". Did you mean "apiVersion"? [UnknownField]
     12:19: metadata.name: Notification fleet-default/deployments is defined twice in this file, and only the last definition would be applied. Remove the duplicate. [DuplicateName]
 
     # a field twice
@@ -134,8 +134,8 @@ test("each error has a position, the value found and a remedy", () => {
     2:10: The aliases (*name) in this document make it too large. Replace them with their values. [InvalidYaml]
 
     # an object that holds itself
-    5:3: spec.timing.timing: There is no field "timing" here. It belongs beside "timing". [UnknownField]
-    6:3: spec.timing.destinations: There is no field "destinations" here. It belongs beside "timing". [UnknownField]
+    5:3: spec.timing.timing: Unknown field "timing". It belongs at the same level as "timing". [UnknownField]
+    6:3: spec.timing.destinations: Unknown field "destinations". It belongs at the same level as "timing". [UnknownField]
 
     # 5,000 brackets
     9:…: The nesting is too deep to parse. A Notification needs far fewer levels. [InvalidYaml]
@@ -144,23 +144,23 @@ test("each error has a position, the value found and a remedy", () => {
     1:64: Invalid YAML: Flow map must end with a }. [InvalidYaml]
 
     # a list as a key
-    1:1: ["[ a, b ]"]: There is no field "[ a, b ]" here. Allowed: apiVersion, kind, metadata, spec, status. [UnknownField]
+    1:1: ["[ a, b ]"]: Unknown field "[ a, b ]". Allowed: apiVersion, kind, metadata, spec, status. [UnknownField]
 
     # no key
-    9:1: [""]: There is no field "" here. Allowed: apiVersion, kind, metadata, spec, status. [UnknownField]
+    9:1: [""]: Unknown field "". Allowed: apiVersion, kind, metadata, spec, status. [UnknownField]
 
     # a broken document between others
     11:1: Invalid YAML: Flow sequence in block collection must be sufficiently indented and end with a ]. [InvalidYaml]
-    19:9: spec.destinations[0].github.comitStatus: There is no field "comitStatus" here. Did you mean "commitStatus"? [UnknownField]
+    19:9: spec.destinations[0].github.comitStatus: Unknown field "comitStatus". Did you mean "commitStatus"? [UnknownField]
     18:7: spec.destinations[0].github: github has none of commitStatus, checkRun, pullRequestComment, deployment and repositoryDispatch. Add one of them. [DestinationType]
     14:19: metadata.name: Notification fleet-default/deployments is defined twice in this file, and only the last definition would be applied. Remove the duplicate. [DuplicateName]
 
     # ends of lines of Windows
-    8:9: spec.destinations[0].github.comitStatus: There is no field "comitStatus" here. Did you mean "commitStatus"? [UnknownField]
+    8:9: spec.destinations[0].github.comitStatus: Unknown field "comitStatus". Did you mean "commitStatus"? [UnknownField]
     7:7: spec.destinations[0].github: github has none of commitStatus, checkRun, pullRequestComment, deployment and repositoryDispatch. Add one of them. [DestinationType]
 
     # a List
-    11:11: spec.destinations[0].github.comitStatus: There is no field "comitStatus" here. Did you mean "commitStatus"? [UnknownField]
+    11:11: spec.destinations[0].github.comitStatus: Unknown field "comitStatus". Did you mean "commitStatus"? [UnknownField]
     10:9: spec.destinations[0].github: github has none of commitStatus, checkRun, pullRequestComment, deployment and repositoryDispatch. Add one of them. [DestinationType]
 
     # a Notification of no group

@@ -17,13 +17,11 @@ spec:
 test.each([
   ["overrides", 'It belongs under "spec".'],
   ["gitRepos", 'It belongs under "spec".'],
-  ["spec", 'It belongs beside "metadata".'],
+  ["spec", 'It belongs at the same level as "metadata".'],
   ["annotation", 'Did you mean "annotations"?'],
   ["constructor", "Remove it, or use one of name, namespace, labels, annotations."],
 ])("metadata.%s is an error: %s", (field, remedy) => {
-  expect(findingsWith(`${field}: all`)).toEqual([
-    `6:3 metadata.${field}: There is no field "${field}" here. ${remedy} [UnknownField]`,
-  ]);
+  expect(findingsWith(`${field}: all`)).toEqual([`6:3 metadata.${field}: Unknown field "${field}". ${remedy} [UnknownField]`]);
 });
 
 test("the metadata that `kubectl get -o yaml` prints is accepted", () => {

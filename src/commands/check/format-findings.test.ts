@@ -8,12 +8,12 @@ const finding: Finding = {
   line: 9,
   column: 3,
   code: "UnknownField",
-  message: 'There is no field "urll". Did you mean "url"? 100% sure.',
+  message: 'Unknown field "urll". Did you mean "url"? 100% sure.',
 };
 
 test("text is file:line:column: message [code]", () => {
   expect(formatFindings([finding], { output: "text", notifications: 1 })).toMatchInlineSnapshot(`
-    "a,b:c.yaml:9:3: There is no field "urll". Did you mean "url"? 100% sure. [UnknownField]
+    "a,b:c.yaml:9:3: Unknown field "urll". Did you mean "url"? 100% sure. [UnknownField]
     "
   `);
 });
@@ -29,7 +29,7 @@ test("json is one object, also where nothing was found", () => {
 
 test("github is one workflow command each, with what ends a property escaped", () => {
   expect(formatFindings([finding], { output: "github", notifications: 1 })).toMatchInlineSnapshot(`
-    "::error file=a%2Cb%3Ac.yaml,line=9,col=3,title=UnknownField::There is no field "urll". Did you mean "url"? 100%25 sure.
+    "::error file=a%2Cb%3Ac.yaml,line=9,col=3,title=UnknownField::Unknown field "urll". Did you mean "url"? 100%25 sure.
     "
   `);
 });

@@ -68,15 +68,15 @@ describe("a missing object names its shape", () => {
     [
       "Notification",
       "basic: { secretRef: { name: a, key: b } }",
-      '"usernameSecretRef" is required. Add it: { name: …, key: … }.',
+      '"usernameSecretRef" is required. Set it to { name: …, key: … }.',
     ],
     [
       "Notification",
       "basic: { username: fleet }",
-      "Store the value in a Secret, and write usernameSecretRef: { name: …, key: … }.",
+      "Store the value in a Secret, and set usernameSecretRef: { name: …, key: … }.",
     ],
-    ["Notification", "basic: { password: hunter2 }", "write passwordSecretRef: { name: …, key: … }."],
-    ["ClusterNotification", "bearer: {}", '"secretRef" is required. Add it: { namespace: …, name: …, key: … }.'],
+    ["Notification", "basic: { password: hunter2 }", "set passwordSecretRef: { name: …, key: … }."],
+    ["ClusterNotification", "bearer: {}", '"secretRef" is required. Set it to { namespace: …, name: …, key: … }.'],
   ])("%s with %s", async (kind, auth, hint) => {
     const errors = (await findErrors(fileOf(hook(`auth: { ${auth} }`), kind))).join("\n");
     expect(errors).toContain(hint);
@@ -94,10 +94,10 @@ test.each([
   ["GitRepoCreated", 'Did you mean "GitRepoAdded"?'],
   ["GitRepoRedy", 'Did you mean "GitRepoReady"?'],
   ["Modified", 'Did you mean "BundleDrifted" or "GitRepoDegraded"?'],
-  ["ClusterUpgraded", 'Write "ClusterOffline", "ClusterOnline" or "ClusterRemoved".'],
+  ["ClusterUpgraded", 'Use "ClusterOffline", "ClusterOnline" or "ClusterRemoved".'],
 ])("the event %s gets: %s", async (event, hint) => {
   expect(await findErrors(fileOf(hook("", `events: [${event}],`)))).toEqual([
-    expect.stringContaining(`: There is no event "${event}". ${hint} [UnknownValue]`),
+    expect.stringContaining(`: Unknown event "${event}". ${hint} [UnknownValue]`),
   ]);
 });
 
@@ -106,7 +106,7 @@ describe.each(["Notification", "ClusterNotification"])("a stage in a %s", (kind)
     "%s gets YAML that is valid",
     async (written) => {
       const errors = (await findErrors(fileOf(`${hook("")}, ${written}`, kind))).join("\n");
-      const [, targets, when] = /write (targets: .*\])\. .* write (when: .*")\./.exec(errors) ?? [];
+      const [, targets, when] = /set (targets: .*\])\. .* set (when: .*")\./.exec(errors) ?? [];
       expect(targets).toBe('targets: [{ name: "live", match: { clusterSelector: { matchLabels: { env: "live" } } } }]');
       expect(await findErrors(fileOf(`${hook("", `${when},`)}, ${targets}`, kind))).toEqual([]);
     },

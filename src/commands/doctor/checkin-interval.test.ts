@@ -47,5 +47,5 @@ test("a cluster whose redeployed agent never started is silent", async () => {
     stage.put({ kind: "Cluster", metadata: { namespace: "fleet-default", name }, status: { conditions, summary } });
   put("east", { desiredReady: 2, ready: 2 });
   put("new", { desiredReady: 1, waitApplied: 1 });
-  expect((await stage.doctor()).stdout).toMatch(/^Clusters silent since 13:00 UTC on 04 Jan: east$/m);
+  expect((await stage.doctor()).stdout).toMatch(/^Clusters offline since 13:00 UTC on 04 Jan: east$/m);
 });

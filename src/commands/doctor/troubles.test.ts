@@ -50,5 +50,5 @@ test.each(globSync("test/recordings/*-02-second-commit.jsonl.gz"))("explain call
       explanation(rollout, { now, isRemembered: false, hasRun: null }),
     ),
   );
-  expect(texts).toEqual([expect.stringContaining("ready; cannot be confirmed without Signalman; clusters: 2/2 ready")]);
+  expect(texts).toEqual([expect.stringContaining("ready, but not confirmed by Signalman; 2 of 2 clusters ready")]);
 });

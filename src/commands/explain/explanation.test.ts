@@ -14,9 +14,9 @@ describe("the hint about missing history", () => {
   test("appears if only history is missing and run stored none", () => {
     expect(explanation(waiting("JobNotSeen"), { now: 60_000, isRemembered: false, hasRun: false })).toMatchInlineSnapshot(`
       "fleet-default/shop  4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f
-        not deployed yet; 1 of 3 clusters ready, 2 updating; rollout started 60 s ago
-        waiting for (A: Fleet, B: a bundle, C: a cluster):
-          A  the Job that applies the commit was not seen to end (for 60 s)
+        deploying; 1 of 3 clusters ready, 2 updating; rollout started 60 s ago
+        waiting for:
+          the Job that applies the commit was not observed to finish (for 60 s)
         "signalman run" has no stored state for this rollout yet. Try again after it has observed the rollout.
       "
     `);
@@ -37,10 +37,10 @@ test("a HelmOp without a version says what it lacks, in words of charts", () => 
   const rollout = sampleRollout("", "deploying", { gitRepo, waitingFor: [reason("JobNotSeen")] });
   expect(explanation(rollout, { now: 60_000, isRemembered: true, hasRun: false })).toMatchInlineSnapshot(`
     "fleet-default/helmop/shop  (no version yet)
-      Fleet cannot read the repository to detect new versions: Fleet has found no version of the chart. Set spec.helm.version, or see the HelmOp's status
-      not deployed yet; 1 of 3 clusters ready, 2 updating; rollout started 60 s ago
-      waiting for (A: Fleet, B: a bundle, C: a cluster):
-        A  Fleet has made no Bundle with the version (for 60 s)
+      Fleet cannot read the repository to detect new versions: Fleet found no version of the chart. Set spec.helm.version, or see the HelmOp's status
+      deploying; 1 of 3 clusters ready, 2 updating; rollout started 60 s ago
+      waiting for:
+        Fleet has not created a Bundle for the version (for 60 s)
     "
   `);
 });
@@ -58,7 +58,7 @@ describe("what a person reads", () => {
 
   test("an offline agent is shown with its last check-in", () => {
     expect(say({ waitingFor: [on("Offline", { sinceMs: 8 * 60_000 })] })).toContain(
-      "C  shop-web on c1: its agent is offline; its last check-in was 52 min ago",
+      "shop-web on c1: its agent is offline; its last check-in was 52 min ago",
     );
     expect(say({ waitingFor: [on("Offline")] })).toContain("it has never checked in");
   });
@@ -66,9 +66,9 @@ describe("what a person reads", () => {
   test("a commit that drifted or failed later is shown as deployed", () => {
     const drifted = { waitingFor: [on("Modified", { message: "ConfigMap shop/web differs in data.color" })] };
     expect(say(drifted, "deploying", true)).toContain("deployed, then changed outside git;");
-    expect(say(drifted)).toContain("not deployed yet;");
+    expect(say(drifted)).toContain("deploying;");
     expect(say({ waitingFor: [on("NotReady")] }, "failed", true)).toContain("degraded;");
-    expect(say({ waitingFor: [on("NotReady")] })).toContain("not deployed yet;");
+    expect(say({ waitingFor: [on("NotReady")] })).toContain("deploying;");
   });
 
   test("a failure counts the failed clusters, and any other state the ready ones", () => {
@@ -91,5 +91,5 @@ describe("what a person reads", () => {
 test("a Modified bundle gets lines that can be pasted, and a word on when they suit", () => {
   const remedies = [{ bundle: "shop-web", yaml: "diff:\n  comparePatches: []" }];
   const text = explanation({ ...waiting("Modified"), remedies }, { now: 0, isRemembered: true, hasRun: true });
-  expect(text).toMatch(/a controller owns.*not suit a person's edit.*fleet.yaml of shop-web:\n\ndiff:\n {2}comparePatches/s);
+  expect(text).toMatch(/managed by a controller.*edited them manually.*fleet.yaml of shop-web:\n\ndiff:\n {2}comparePatches/s);
 });

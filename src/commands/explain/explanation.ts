@@ -48,8 +48,8 @@ export function explanation(rollout: Rollout, explained: Explained): string {
   if (failure !== null && failed.length === 0) lines.push(`  cause: ${errorLine(failure.message)}`);
   for (const it of failed) lines.push(`    ${it.bundle} on ${it.cluster}: ${errorLine(it.message)}`);
   const others = waitingFor.filter((it) => !isInFailure(it, failure));
-  if (others.length > 0) lines.push("  waiting for (A: Fleet, B: a bundle, C: a cluster):");
-  for (const reason of others) lines.push(`    ${reasonCodes[reason.code].part}  ${reasonLine(reason, gitRepo, now)}`);
+  if (others.length > 0) lines.push("  waiting for:");
+  for (const reason of others) lines.push(`    ${reasonLine(reason, gitRepo, now)}`);
   if (rollout.workloadUrl !== undefined) lines.push(`  in Rancher: ${rollout.workloadUrl}`);
   if (lacksOnlyProof(rollout, explained)) {
     lines.push(`  "signalman run" has no stored state for this rollout yet. Try again after it has observed the rollout.`);
@@ -100,7 +100,7 @@ function verdict(rollout: Rollout, explained: Explained): string {
   if (isUnconfirmed(rollout, explained)) return "ready, but not confirmed by Signalman";
   if (hasOnlyDrifted(rollout, explained)) return `deployed, then ${lowered(verdictWords.edited.label)}`;
   if (hasRun === true) return phase === "failed" ? "degraded" : "deployed, but currently unhealthy";
-  return phase === "failed" ? "failed" : "not deployed yet";
+  return phase === "failed" ? "failed" : "deploying";
 }
 
 /** True if the commit was deployed, and the only problem is that its resources were modified afterwards. */

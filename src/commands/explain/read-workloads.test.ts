@@ -65,15 +65,15 @@ test("a kubeconfig may cover only some clusters", async () => {
   const text = await withKubeconfig(JSON.stringify({ ...whole, contexts: whole.contexts.slice(-1), "current-context": "tokyo" }));
   expect(text).toContain(`${cause} (seen on tokyo)`);
   expect(text).toContain(
-    "Cluster berlin could not be read: the kubeconfig has no context for it. Add one with the name fleet-default/berlin or berlin.",
+    "Cluster berlin could not be read: the kubeconfig has no context for this cluster. Add a context named fleet-default/berlin or berlin.",
   );
 });
 
 test.each([
   [() => throughRancher("token-old:void"), /Cluster tokyo could not be read: .*Unauthorized. Renew the token/],
-  [() => throughRancher("\n"), /holds no token/],
+  [() => throughRancher("\n"), /does not contain a valid token/],
   [() => explained(workspace, `--workload-kubeconfig=${folder}/none`), /none does not exist/],
-  [() => withKubeconfig(`users: [{ token: ${downstreamToken}`), /is no valid kubeconfig/],
+  [() => withKubeconfig(`users: [{ token: ${downstreamToken}`), /is not a valid kubeconfig/],
   [() => withKubeconfig(downstream.kubeconfig, "--workload-workspace=team-a"), /workspace fleet-default are not read/],
 ])("it says why a cluster could not be read, and keeps Fleet's text: %#", async (run, reason) => {
   const text = await run();
@@ -83,10 +83,10 @@ test.each([
 });
 
 test.each([
-  [["--workload-kubeconfig=a"], "No workspace is named"],
-  [[workspace], "needs a way to its clusters"],
-  [[workspace, "--rancher-token-file=a"], "needs Rancher's address"],
-  [[workspace, "--rancher-token-file=a", "--workload-kubeconfig=a"], "Keep one"],
+  [["--workload-kubeconfig=a"], "requires at least one workspace"],
+  [[workspace], "requires access to the downstream clusters"],
+  [[workspace, "--rancher-token-file=a"], "requires the Rancher URL"],
+  [[workspace, "--rancher-token-file=a", "--workload-kubeconfig=a"], "Set only one of them"],
   [["--rancher-url=http://rancher.test"], "Use https://"],
 ])("%j is refused", async (flags, remedy) => {
   expect(await explained(...flags)).toContain(remedy);

@@ -53,7 +53,7 @@ test("a replica is ready, and stands for the Lease, once the cluster has all tha
   const reason =
     "This cluster has no gitrepos.fleet.cattle.io. Install Fleet, or run Signalman in the cluster that Fleet's controllers run in. " +
     "This cluster has no notifications.signalman.dev. Install them from Signalman's chart or manifests. " +
-    "Signalman lacks permission to list bundles.fleet.cattle.io, create deliveries.signalman.dev. " +
+    "Signalman does not have permission to list bundles.fleet.cattle.io, create deliveries.signalman.dev. " +
     "Apply the roles from Signalman's chart or manifests again.";
   expect(health.ready()).toEqual({ status: 503, body: `waiting for: cluster\n${reason}\n` });
   await pass(requirementsRetryMs);
@@ -77,7 +77,7 @@ test("a replica that loses a permission becomes unready; an API server outage ch
   await pass(requirementsCheckMs);
   expect(health.ready()).toMatchObject({
     status: 503,
-    body: expect.stringContaining("lacks permission to list clusters.fleet.cattle.io"),
+    body: expect.stringContaining("does not have permission to list clusters.fleet.cattle.io"),
   });
   refused.clear();
   await pass(requirementsRetryMs);
@@ -94,7 +94,7 @@ test("an API server outage at startup is retried, and logged once", async () => 
 });
 
 test.each([
-  ["29+", ["Kubernetes v1.29+.0 is older than 1.30, the oldest that Signalman supports. Update the cluster."]],
+  ["29+", ["Kubernetes v1.29+.0 is older than 1.30, the oldest version that Signalman supports. Upgrade the cluster."]],
   ["30", []],
 ])("a Kubernetes 1.%s", async (minor, expected) => {
   const { lines, uid, pass } = setting({ minor });

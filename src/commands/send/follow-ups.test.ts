@@ -48,7 +48,7 @@ test("send opens an issue for a recovery, and closes it with the number from the
   expect(receiver.requests.map((it) => `${it.path} ${it.body.replaceAll(/\s+/g, " ")}`)).toEqual([
     expect.stringMatching(/^\/issues .*only a test/),
     '/issues/7 { "state": "closed" } ',
-    expect.stringMatching(/^\/issues\/7\/comments .*stopped failing/),
+    expect.stringMatching(/^\/issues\/7\/comments .*has recovered/),
   ]);
 });
 
@@ -62,7 +62,7 @@ test("send fails if the follow-up's path is wrong, and posts nothing more", asyn
   receiver.behaveNext(opened, { kind: "status", status: 404 });
   const { exitCode, stderr } = await sent();
   expect([exitCode, receiver.requests.length]).toEqual([1, 2]);
-  expect(stderr).toMatch(/webhook.followUp.requests\[0\]: .* answered 404. Check the path/);
+  expect(stderr).toMatch(/webhook.followUp.requests\[0\]: .* returned 404. Check the path/);
 });
 
 test("check tries a follow-up's body with the events that it is sent for", async () => {

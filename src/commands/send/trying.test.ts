@@ -50,7 +50,7 @@ describe("a refusal", () => {
     ["x".repeat(300), ` (${"x".repeat(199)}…)`],
   ])("shows the reason in %s", async (body, shown) => {
     stage.receiver.behave({ kind: "status", status: 400, body });
-    expect((await tried({})).stderr).toContain(`answered 400${shown}. Check which body`);
+    expect((await tried({})).stderr).toContain(`returned 400${shown}. Check which body`);
   });
 
   test("shows no secret that the receiver repeats", async () => {
@@ -62,7 +62,7 @@ describe("a refusal", () => {
     const body = `bad ${btoa(`robot:${password}`)} ${encodeURIComponent(password)} ${JSON.stringify(password)} at /T0secretPath.`;
     stage.receiver.behave({ kind: "status", status: 400, body });
     const webhook = { url: undefined, urlSecretRef, auth: { basic: { usernameSecretRef, passwordSecretRef } } };
-    expect((await tried({ webhook })).stderr).toContain('answered 400 (bad *** *** "***" at /***.)');
+    expect((await tried({ webhook })).stderr).toContain('returned 400 (bad *** *** "***" at /***.)');
   });
 
   test("names the Secret if there is no cluster to read it from", async () => {
@@ -88,7 +88,7 @@ describe("a trial", () => {
     expect(await tried({ webhook: { preset, channel: recipe(preset).webhook.channel } })).toMatchObject({ exitCode: 0 });
     const withText = stage.receiver.requests.filter((it) => it.body.includes("failed"));
     expect(withText).not.toEqual([]);
-    for (const { body } of withText) expect(body).toContain("Trial: ");
+    for (const { body } of withText) expect(body).toContain("Test: ");
   });
 
   test("opens and resolves only an alert of its own, and the filter sees the real key", async () => {

@@ -12,10 +12,10 @@ describe("each of these gives a message with the remedy", () => {
   test("an empty cluster", async () => {
     const { shown, run } = await historyTerminal([]);
     expect(await shown(status, "-A")).toMatchInlineSnapshot(
-      `"signalman status: the cluster has no history of rollouts. To keep one, add a destination with "history: {}" to a Notification, and check that "kubectl get notifications -A" shows it as ready."`,
+      `"signalman status: the cluster has no rollout history. To record one, add a destination with "history: {}" to a Notification, and check that "kubectl get notifications -A" shows it as ready."`,
     );
     expect(await shown(history, "team-a/shop")).toMatchInlineSnapshot(`
-      "signalman history: the namespace team-a has no history of rollouts. If your GitRepos are in another one, use -n or -A. Otherwise, add a destination with "history: {}" to a Notification, and check that "kubectl get notifications -A" shows it as ready.
+      "signalman history: the namespace team-a has no rollout history. If your GitRepos are in another namespace, use -n or -A. Otherwise, add a destination with "history: {}" to a Notification, and check that "kubectl get notifications -A" shows it as ready.
       exit 1"
     `);
     expect(await run(status, "-o", "json")).toMatchObject({ exitCode: 0, stdout: '{\n  "apps": []\n}\n' });
@@ -37,11 +37,11 @@ describe("each of these gives a message with the remedy", () => {
       when: (it) => it.namespace !== "fleet-default",
     });
     expect(await shown(status, "-A")).toMatchInlineSnapshot(`
-      "signalman status: rollouthistories.signalman.dev is forbidden: User "tenant" cannot list resource "rollouthistories". If you may read only some namespaces, name one with -n, or ask the cluster admin for the role signalman-viewer. [ClusterForbidden]
+      "signalman status: rollouthistories.signalman.dev is forbidden: User "tenant" cannot list resource "rollouthistories". If you only have access to some namespaces, specify one with -n, or ask the cluster admin for the role signalman-viewer. [ClusterForbidden]
       exit 1"
     `);
     expect(await shown(history, "team-a/shop")).toMatchInlineSnapshot(`
-      "signalman history: rollouthistories.signalman.dev is forbidden: User "tenant" cannot list resource "rollouthistories". Name your GitRepos' namespace with -n, or ask the cluster admin for the role signalman-viewer. [ClusterForbidden]
+      "signalman history: rollouthistories.signalman.dev is forbidden: User "tenant" cannot list resource "rollouthistories". Specify the namespace of your GitRepos with -n, or ask the cluster admin for the role signalman-viewer. [ClusterForbidden]
       exit 1"
     `);
     expect(await shown(status)).toContain("shop");

@@ -9,14 +9,14 @@ export const versionWidth = 22;
 export const wrappedColumn = "DETAIL";
 
 /** Without room for these, only `-o wide` has them. The cells of any other column move below their rows. */
-export const minorColumns: ReadonlySet<string> = new Set([...textColumns, "TOOK", "BRINGS", "READY", "RUNS", "SINCE"]);
+export const minorColumns: ReadonlySet<string> = new Set([...textColumns, "DURATION", "CHANGES", "READY", "RUNNING", "SINCE"]);
 
 export const gap = 2;
 
 /** What a table gives up until it fits, in this order: columns, and the width that each keeps. With 0 it has no column. */
 const sacrifices: readonly Readonly<Record<string, number>>[] = [
   { TITLE: 32, AUTHOR: 13, DETAIL: 40, VERSION: 25, APP: 32, GITREPO: 24, STAGE: 20, NAMESPACE: 20, FROM: 32 },
-  { TITLE: 24, AUTHOR: 0, GATE: 0, TOOK: 0, DETAIL: 20 },
+  { TITLE: 24, AUTHOR: 0, GATE: 0, DURATION: 0, DETAIL: 20 },
   {
     VERSION: versionWidth,
     APP: 24,
@@ -25,14 +25,13 @@ const sacrifices: readonly Readonly<Record<string, number>>[] = [
     FROM: 20,
     READY: 0,
     TITLE: 18,
-    RUNS: 0,
-    BRINGS: 0,
+    RUNNING: 0,
+    CHANGES: 0,
   },
   { TITLE: 0, DETAIL: 0, STAGE: 12, APP: 16, SINCE: 0, STATE: 9 },
   { NAMESPACE: 9, FROM: 10, GITREPO: 10, STAGE: 8, APP: 10 },
   {
     COMMIT: 0,
-    RAN: 0,
     OUTCOME: 0,
     VERSION: 0,
     FROM: 0,

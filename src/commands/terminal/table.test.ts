@@ -51,7 +51,7 @@ test("a pipe gets 100 columns, and -o wide everything", async () => {
   const { shown } = await historyTerminal(threeStages);
   const [normal, wide] = [await shown(status), await shown(status, "-o", "wide")];
   expect(widerThan(100, normal)).toEqual([]);
-  expect(normal).toContain("-o wide also shows RUNS, AUTHOR.");
+  expect(normal).toContain("-o wide also shows RUNNING, AUTHOR.");
   expect(wide).toMatch(/^media-1-operator +dev +media-1-operator:1\.3\.0 +38ec477 /m);
   expect(wide).not.toMatch(/…|see below/);
 });

@@ -168,6 +168,6 @@ function objectionTo({ commit, content, changedBy }: Successor, hasFailed: boole
       description: `Not confirmed: ${shortSha(commit)} is deployed, but may no longer contain this change`,
     };
   return content === "partial" && hasFailed
-    ? { kind: "shown", state: "failure", description: `Failed, and overwritten by ${changedBy}` }
+    ? { kind: "shown", state: "failure", description: `Failed, then superseded by ${changedBy}` }
     : null;
 }

@@ -56,7 +56,7 @@ test.each<[string, readonly Files[], RegExp, "failure"?]>([
   ["undone in one of its folders", [{ ...values(2), ...other }, values(1)], /^1 error +Not confirmed/],
   ["overwritten by a newer value", [values(2), values(3)], /^0 success/],
   ["overwritten in part", [values(2, 2), values(2, 1)], /^0 success/],
-  ["overwritten after a failure", [values(2), other, values(3)], /^1 failure +Failed, and overwritten by/, "failure"],
+  ["overwritten after a failure", [values(2), other, values(3)], /^1 failure +Failed, then superseded by/, "failure"],
   ["kept by the fix of a failure", [values(2), other, values(2, 3)], /^0 success/, "failure"],
   ["a binary file that is changed again", [logo("one"), logo("two")], /^1 error +Not confirmed/],
   ["followed by a diff that is too large", [values(2), huge], /^1 error +Not confirmed/],

@@ -70,7 +70,7 @@ export function owesReport(stream: StreamState): boolean {
 export function noteAnswer({ waits }: CoreState, { inquiry, answer }: { inquiry: Inquiry; answer: InquiryAnswer }): void {
   const isError = answer.kind === "unavailable" || answer.kind === "noRepository";
   if (isRoutine(inquiry) || (!isError && answer.kind !== "commitNotKnown")) return;
-  const reason = "reason" in answer ? answer.reason : "the host does not know the commit";
+  const reason = "reason" in answer ? answer.reason : "the commit was not found on the git host";
   waits.gitErrors.set(`${inquiry.tenant ?? ""} ${repositoryKey(inquiry.repository)}`, reason);
   forgetOldest(waits.gitErrors, limits.inquiriesMax);
 }
@@ -91,7 +91,7 @@ function waitOf(state: CoreState, stream: StreamState, now: number): Wait | null
   const sinceMs = Math.min(awaitsGitSinceMs, isOnHost(rule.config) ? awaitsDetailsSinceMs : Infinity);
   if (sinceMs <= now && now < sinceMs + patienceMs) {
     const error = gitErrorOf(state, stream);
-    const reason = `waiting for ${isOnHost(rule.config) ? hostTitleOf(rule.account) : "the git host"}'s commit history${error === undefined ? "" : `; the last error: ${error}`}`;
+    const reason = `waiting for ${isOnHost(rule.config) ? hostTitleOf(rule.account) : "the git host"}'s commit history${error === undefined ? "" : `; last error: ${error}`}`;
     return { cause: "history", reason, sinceMs };
   }
   if (staleCommit === "" || orphanedFor !== "") return null;
@@ -107,6 +107,6 @@ function waitToSend({ delivery }: CoreState, { stream, rule }: { stream: StreamS
     return { cause: "writeBudget", reason: hindrance.reason, sinceMs: Math.min(sinceMs, hindrance.sinceMs) };
   if (front.phase === "storing") return { cause: "storage", reason: "waiting until its Delivery is written", sinceMs };
   if (front.deferredUntilMs > 0 && lastError !== "") return { cause: "writeBudget", reason: lastError, sinceMs };
-  const reason = lastError || (hindrance?.reason ?? "waiting behind other messages to the same receiver");
+  const reason = lastError || (hindrance?.reason ?? "queued behind other messages to the same receiver");
   return { cause: "receiver", reason, sinceMs };
 }

@@ -7,11 +7,11 @@ import type { HostName } from "./hosts.ts";
 // message, and a message fails with the same words.
 
 export const noOwnAccountText =
-  'Signalman has neither a GitHub App nor a token. Set APP_ID and PRIVATE_KEY, or GITHUB_TOKEN. "signalman setup" makes a GitHub App';
+  'Signalman has neither a GitHub App nor a token. Set APP_ID and PRIVATE_KEY, or GITHUB_TOKEN. To create a GitHub App, run "signalman setup"';
 
 /** For every error about a repository that Signalman cannot write to. */
 export const exclusionAdvice =
-  "If the repository is somebody else's, suspend this destination for the GitRepo in an override (docs/reference/git-hosts.md#somebody-elses-repository)";
+  "If it is a third-party repository, suspend this destination for the GitRepo in an override (docs/reference/git-hosts.md#third-party-repositories)";
 
 /** For a repository that is on none of the hosts of a GitHub account. */
 export function notOnGitHubText(repository: Repository, hosts: Site["hosts"]): string {
@@ -20,7 +20,7 @@ export function notOnGitHubText(repository: Repository, hosts: Site["hosts"]): s
 
 /** For a repository that is not on the server of a Gitea or GitLab account. */
 export function notOnServerText({ host }: Repository, { name, site }: { name: HostName; site: Site }): string {
-  return `The repository is on ${host}, but ${name}.apiUrl names ${site.webUrl}. If that is one server, set ${name}.sshHost: ${host}. Otherwise leave the GitRepo out with spec.gitRepos`;
+  return `The repository is on ${host}, but ${name}.apiUrl points to ${site.webUrl}. If these are the same server, set ${name}.sshHost: ${host}. Otherwise, exclude the GitRepo with spec.gitRepos`;
 }
 
 /** The recipe for a host that has no destination of its own. These are known by their hosts, and on a company's own server by their paths. */
@@ -36,6 +36,6 @@ export function recipeFor({ host, owner }: Repository): { readonly title: string
 function remedyFor(repository: Repository): string {
   const recipe = recipeFor(repository);
   if (recipe !== null)
-    return `For a status on ${recipe.title}, use the recipe that this prints: ${shellCommand(["signalman", "recipe", recipe.name])}`;
-  return "If that is its name for SSH, set GHE_SSH_HOST, or sshHost beside apiUrl. For other hosts use a gitea or gitlab destination, or a recipe for Azure DevOps and Bitbucket";
+    return `For a status on ${recipe.title}, use the recipe printed by: ${shellCommand(["signalman", "recipe", recipe.name])}`;
+  return "If that is its SSH host name, set GHE_SSH_HOST, or sshHost next to apiUrl. For other hosts, use a gitea or gitlab destination, or a recipe for Azure DevOps and Bitbucket";
 }

@@ -21,12 +21,7 @@ const clusters = z
     ready: z.number().int().describe("Clusters where the commit is deployed and all bundles are ready"),
     updating: z.number().int().describe("Clusters that are still deploying, or waiting for a dependency or a schedule"),
     failed: z.number().int().describe("Clusters that failed"),
-    offline: z
-      .number()
-      .int()
-      .describe(
-        "Clusters where the commit is not ready and the agent has never checked in or has missed 3 check-ins (at least 45 minutes)",
-      ),
+    offline: z.number().int().describe("Clusters where the commit is not ready and the agent is offline or has never checked in"),
     paused: z.number().int().describe("Clusters that remain on an earlier commit because deployment is paused"),
     updatingNames: names("are updating"),
     failedNames: names("failed"),

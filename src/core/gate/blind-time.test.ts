@@ -43,16 +43,16 @@ function statusAfter(...looks: readonly Look[]): string {
 }
 
 test.each<[string, RegExp, ...Look[]]>([
-  ["a window closes", /^No time counts .* outside a schedule: c1$/, [0], [5, closed], [100, closed]],
-  ["a bundle is paused", /^No time counts .* in a pause: c1$/, [0], [5, { paused: true }], [100, { paused: true }]],
-  ["it is made outside a window", /^Passes /, [0, closed], [100, closed], [200], [269]],
-  ["two short windows are not enough yet", /^Passes /, [0], [40, closed], [200], [229]],
+  ["a window closes", /^Timer stopped: .* outside their schedule: c1$/, [0], [5, closed], [100, closed]],
+  ["a bundle is paused", /^Timer stopped: .* paused bundles: c1$/, [0], [5, { paused: true }], [100, { paused: true }]],
+  ["it is made outside a window", /^Passes |^Waiting for /, [0, closed], [100, closed], [200], [269]],
+  ["two short windows are not enough yet", /^Passes |^Waiting for /, [0], [40, closed], [200], [229]],
   ["two short windows are enough", /^Healthy for/, [0], [40, closed], [200], [230]],
   ["it has passed, and a window closes", /^Healthy for/, [0], [60], [70, closed], [9_000, closed]],
   ["it has passed, and a window opens again", /^Healthy for/, [0], [60], [70, closed], [9_000], [9_001]],
-  ["the agent has not had the time to report", /^Passes /, [0], [59, closed], [200], [205]],
-  ["the agent finds a fault of unknown age", /^Soak timer restarted/, [0], [60], [70, closed], [200], illAt(202)],
-  ["that fault is heard of together with the window", /^Soak timer restarted/, [0], [60], [70, closed], illAt(200)],
+  ["the agent has not had the time to report", /^Passes |^Waiting for /, [0], [59, closed], [200], [205]],
+  ["the agent finds a fault of unknown age", /^Timer restarted/, [0], [60], [70, closed], [200], illAt(202)],
+  ["that fault is heard of together with the window", /^Timer restarted/, [0], [60], [70, closed], illAt(200)],
   ["a dip begins well inside the next window", /^Healthy for/, [0], [60], [70, closed], [200], [215], illAt(220)],
 ])("a gate's status if %s", (_name, expected, ...looks) => {
   expect(statusAfter(...looks)).toMatch(expected);

@@ -85,7 +85,7 @@ function begin(before: Counted, { rule, observation }: DipCheck, now: number): {
   );
   const series = time.countedMs < steadyAtMs(before, rule) ? before.dips : undefined;
   const keptMs = Math.min(time.countedMs, series?.keptMs ?? Infinity);
-  const description = series && (series.description ?? troubleText("Soak timer stopped by flapping", observation));
+  const description = series && (series.description ?? troubleText("Timer stopped by flapping", observation));
   return {
     time: { ...time, countedMs: keptMs, provenMs: Math.min(time.provenMs, keptMs) },
     dips: { ...before.dips, keptMs, unreadyMs: series?.unreadyMs ?? 0, sinceMs, description },

@@ -9,8 +9,8 @@ import { passedText } from "../released/status-words.ts";
 import { verdictWords } from "../message/sentences/verdict-words.ts";
 
 const blindTexts = {
-  paused: "Soak timer stopped: Fleet does not monitor paused bundles",
-  offSchedule: "Soak timer stopped: Fleet does not monitor clusters outside their schedule",
+  paused: "Timer stopped: Fleet does not monitor paused bundles",
+  offSchedule: "Timer stopped: Fleet does not monitor clusters outside their schedule",
 } as const;
 
 /**
@@ -32,7 +32,7 @@ export function currentStatus(gate: Gate, check: GateCheck): CommitState {
   if (rollout.phase === "failed" && gate.deployedCommit === "") return commitState("failure", failureSentence(rollout));
   if (observation.silentNames.length > 0)
     return commitState("pending", {
-      opening: "Soak timer stopped: a cluster is not checking in",
+      opening: "Timer stopped: a cluster is not checking in",
       names: observation.silentNames,
     });
   if (observation.blind !== undefined)
@@ -40,11 +40,11 @@ export function currentStatus(gate: Gate, check: GateCheck): CommitState {
   const own = setback?.commit === rollout.key.commit ? setback : undefined;
   if (announcedMs === 0)
     return commitState("pending", {
-      opening: causeOf(gate, check) ?? `Passes once it has been healthy on every cluster for ${duration}`,
+      opening: causeOf(gate, check) ?? `Waiting for the commit to be healthy on every cluster for ${duration}`,
     });
   const opening =
     healthyForMsOf(rule) < timedFromMs
-      ? `Passes when ${clusters} have stayed healthy for ${duration} and have checked in`
+      ? `Waiting for ${clusters} to stay healthy for ${duration} and for their agents to check in`
       : `Passes by ${minuteAfter(announcedMs + announcedSlackMs + observation.checkinMaxMs)} if ${clusters} stay healthy (${duration})`;
   if (own === undefined) return commitState("pending", { opening });
   const remedy = own.wasDip && unreadyGraceMsOf(rule) === 0 ? " by an unready Pod; see unreadyGrace" : "";
@@ -69,6 +69,6 @@ export function replacedStatus(sha: string, { passed }: Gate, { rollout }: GateC
     sha,
     over,
     result: "leftBehind",
-    ...commitState("error", { opening: `Replaced by ${current} before it passed` }),
+    ...commitState("error", { opening: `Replaced by ${current} before the gate passed` }),
   };
 }

@@ -18,7 +18,7 @@ export function setbackAfter(before: Setback | undefined, commit: string, observ
   const count = before?.commit === commit ? before.count + 1 : 1;
   return {
     commit,
-    description: troubleText("Soak timer restarted", observation),
+    description: troubleText("Timer restarted", observation),
     wasDip: observation.unreadySinceMs !== Infinity,
     count,
   };

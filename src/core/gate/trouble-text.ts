@@ -6,7 +6,7 @@ import { verdictWords } from "../message/sentences/verdict-words.ts";
 
 const kinds: Readonly<Record<string, string>> = { NotReady: "not ready", Modified: lowered(verdictWords.edited.label) };
 
-/** A status text about the first trouble, such as `Soak timer restarted, not ready: berlin: shop-web: the cause`. */
+/** A status text about the first trouble, such as `Timer restarted, not ready: berlin: shop-web: the cause`. */
 export function troubleText(opening: string, { troubles }: Observation): string {
   const [first] = troubles;
   if (first === undefined) return `${opening}: a bundle may have been unhealthy while it was not watched`;

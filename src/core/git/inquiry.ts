@@ -94,7 +94,7 @@ export function failed(open: OpenInquiry, now: number, retryAtMs: number): void 
   open.notBeforeMs = Math.max(now + pauseMs, retryAtMs);
 }
 
-/** Records that the host does not know the commit. After 5 min of this, the question is hopeless. */
+/** Records that the commit was not found on the git host. After 5 min of this, the question is hopeless. */
 export function noteUnknownCommit(open: OpenInquiry, now: number): void {
   open.failures = 0;
   open.lacksAccess = undefined;

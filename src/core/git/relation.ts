@@ -1,6 +1,6 @@
 /**
  * The relation of a candidate to a base in git history (src/core/git/README.md#the-order-table).
- * `unknownYet`: the API is down, or the host does not know the commit yet. Wait and ask again.
+ * `unknownYet`: the API is down, or the commit was not found on the git host yet. Wait and ask again.
  * `unknownEver`: the commit is not in the repository, or its host cannot be asked. Only the order observed in Fleet is known.
  */
 export type Relation = "same" | "ahead" | "behind" | "diverged" | "unknownEver";

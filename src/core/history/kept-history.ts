@@ -35,7 +35,7 @@ export function historyName({ gitRepo, target }: Omit<HistoryPlace, "namespace">
 export function shownHistory({ history, unkeptMs }: KeptHistory): RolloutHistory {
   if (unkeptMs === undefined) return history;
   const clusters = { total: 0, ready: 0, failed: 0, offline: 0 };
-  const cause = "No Notification keeps this history any more";
+  const cause = "No Notification records this history anymore";
   const current = { ...history.current, state: "unknown", sinceMs: unkeptMs, clusters, cause } as const;
   return { ...history, current, running: undefined, gate: undefined };
 }

@@ -100,7 +100,7 @@ export interface Rollout {
   readonly phase: RolloutPhase;
   /** True if rule A holds (ready-rule.ts): the commit's bundles are in the API. */
   readonly applied: boolean;
-  /** True if the whole rule holds and only the settle time is left ("40/40 clusters ready, confirming"). */
+  /** True if the whole rule holds and only the settle time is left ("40/40 clusters ready, verifying"). */
   readonly confirming: boolean;
   /** Ordered by importance, at most `limits.reasonsMax`; empty when ready. */
   readonly waitingFor: readonly Reason[];

@@ -44,7 +44,7 @@ test.each(allCases)("%s: the cause of real Pods, without their environment or te
 
 test.each([
   ["tag", "web: image [withheld] cannot be pulled: not found"],
-  ["memory", "web: killed for memory, limit [withheld]"],
+  ["memory", "web: OOMKilled, limit [withheld]"],
   ["secret", "web: Secret [withheld] is missing"],
   ["key", "web: ConfigMap [withheld] has no key [withheld]"],
   ["mount", "web: not started; it mounts Secret [withheld]"],

@@ -109,7 +109,7 @@ export class Replicas {
   }
 
   get #isHolderAtWork(): boolean {
-    return this.#holder()?.product.log.some((line) => line.includes("the caches are filled")) === true;
+    return this.#holder()?.product.log.some((line) => line.includes("the caches are synced")) === true;
   }
 
   async #kill(replica: Replica | null, { isAway }: { isAway: boolean }): Promise<void> {

@@ -177,7 +177,7 @@ test("a rollback and a force-push are reported", async () => {
   shas["forced"] = await shop.git.commit({ "app/forced.yaml": "" }, { parents: [shas["squash"]!] });
   await shop.push();
   await shows(shas["forced"], deployed);
-  await says(3, /History was rewritten/);
+  await says(3, /history was rewritten/);
   await hears("GitRepoReady forced");
 });
 

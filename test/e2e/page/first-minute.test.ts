@@ -124,7 +124,9 @@ describe("the first screen, on a phone and on a desktop", () => {
 describe("the page does not contradict itself:", () => {
   test("a gate of 3 s names no time of day", async () => {
     await play([gateStep]);
-    const said = stage.world.gitHub.requests.map(({ body }) => JSON.stringify(body ?? "")).filter((it) => it.includes("Passes "));
+    const said = stage.world.gitHub.requests
+      .map(({ body }) => JSON.stringify(body ?? ""))
+      .filter((it) => /Passes |healthy for /.test(it));
     expect(said).not.toEqual([]);
     expect(said.filter((it) => it.includes("UTC"))).toEqual([]);
   });

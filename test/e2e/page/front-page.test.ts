@@ -46,7 +46,7 @@ test("25 healthy apps fit one screen, each in a line that hints at its last chan
   expect(await textsOf("h1 > .good")).toEqual(["All 28 apps are deployed"]);
   expect((await edgesOf(".app", "bottom")).filter((it) => it <= 900)).toHaveLength(25);
   expect(Math.max(...(await edgesOf(".app", "height")))).toBeLessThan(32);
-  expect(await textsOf(".app")).toContainEqual(expect.stringMatching(/^basket.*2\.5\.0.*lacks 2#351 Keep a guest's/));
+  expect(await textsOf(".app")).toContainEqual(expect.stringMatching(/^basket.*2\.5\.0.*2 behind#351 Keep a guest's/));
 });
 
 test("among a hundred apps trouble comes first with its cause, and stages line up at both widths", async () => {
@@ -55,7 +55,7 @@ test("among a hundred apps trouble comes first with its cause, and stages line u
   const lines = await textsOf(".app");
   expect(lines).toHaveLength(102);
   expect(lines[0]).toMatch(
-    /^shop.*last deployed 2\.9\.0 2\.12\.0 failed.*#413.*Failed on production.*lisbon.*field is immutable.*2\.12\.0 is ready on 2 of 3 clusters/,
+    /^shop.*last deployed 2\.9\.0 2\.12\.0 failed.*#413.*Failed in production.*lisbon.*field is immutable.*2\.12\.0 is ready on 2 of 3 clusters/,
   );
   for (const [colorScheme, width] of [
     ["light", 1_280],
@@ -94,7 +94,7 @@ test("on a phone, the pages of an alert and of a status begin with the failing a
     await page.setViewportSize({ width: 390, height: 700 });
     const text = await page.locator("main").innerText();
     expect(text.match(/field is immutable/g), query).toHaveLength(1);
-    expect(text.split("field is immutable")[0]).toMatch(/pay\s+1\s+A change failed on prod/);
+    expect(text.split("field is immutable")[0]).toMatch(/pay\s+1\s+A change failed in prod/);
     expect(text.split("field is immutable")[0]).not.toMatch(/cart|wiki/);
     expect(text).not.toContain("house-apps-pay");
     expect((await edgesOf("#lead", "bottom"))[0]).toBeLessThan(700);
@@ -136,11 +136,11 @@ test("40 apps in three stages begin with the failure and today's changes, and hi
   await open(threeStages(Date.now()));
   const first = ["pihole", "rancher-monitoring", "synthetic-endpoint-probe-exporter", "cert-manager", "cert-manager-2"];
   expect((await textsOf(".app h2")).slice(0, 5)).toEqual(first);
-  expect(await textsOf(".cell small:not(.owner)")).toEqual(["lacks 1"]);
+  expect(await textsOf(".cell small:not(.owner)")).toEqual(["1 behind"]);
   expect(new Set(await textsOf(".cell .owner"))).toEqual(new Set(["chart "]));
   await expectToFit();
   await page.getByRole("link", { name: "cert-manager", exact: true }).click();
-  await expect.poll(() => textsOf(".stage")).toContainEqual(expect.stringContaining("What it lacks of dev is not known"));
+  await expect.poll(() => textsOf(".stage")).toContainEqual(expect.stringContaining("Differences from dev are unknown"));
 });
 
 test("a failing bundle names its own commit and leads to its error, though a neighbour's commit came later", async () => {
@@ -148,7 +148,7 @@ test("a failing bundle names its own commit and leads to its error, though a nei
   expect(await textsOf(`${lineOf("pihole")} .change .sha`)).toEqual([sampleCommit(7).slice(0, 7)]);
   await page.locator(".cell.bad").click();
   await expect.poll(() => textsOf("#lead .cause")).toHaveLength(1);
-  await page.getByText("Fleet's whole message").click();
+  await page.getByText("Full error").click();
   expect(await textsOf("#lead pre")).toEqual([expect.stringContaining("cannot patch")]);
   expect(page.url()).toContain(sampleCommit(7));
 });
@@ -166,7 +166,7 @@ test("configuration is folded away, and a click or a search shows it", async () 
 test("many stages share cells, and one that fails has its own", async () => {
   const rollouts = [samplePastRollout(3, { outcome: "failed" })];
   await open(Array.from({ length: 20 }, (_, it) => sampleHistory({ target: `store-${it}`, ...(it === 7 && { rollouts }) })));
-  expect([await textsOf(".good > .stage-name"), await textsOf(".bad > .stage-name")]).toEqual([["on 19 stages"], ["on store-7"]]);
+  expect([await textsOf(".good > .stage-name"), await textsOf(".bad > .stage-name")]).toEqual([["in 19 stages"], ["in store-7"]]);
 });
 
 test("a line admits a cluster that was left out, and a tag that is only set in values", async () => {
@@ -175,7 +175,7 @@ test("a line admits a cluster that was left out, and a tag that is only set in v
     sampleHistory({ current: { ...sampleHistory().current, versions }, clusters: [{ name: "tokyo", isBehind: true }] }),
   ]);
   expect(await textsOf("h1 > .wait")).toEqual(["1 app is deployed, with 1 warning"]);
-  expect((await textsOf(".apps")).join()).toMatch(/older commit: tokyo.*v7\*.*1 left out.*\* Set in values/);
+  expect((await textsOf(".apps")).join()).toMatch(/older commit: tokyo.*v7\*.*1 excluded.*\* Set in Helm values/);
 });
 
 test("the timeline shows versions, also of a rollout that kept its version, and of one that failed", async () => {
@@ -209,7 +209,7 @@ test("a blocked GitRepo stands above its healthy apps, with the cause and the ch
   await open(it.stage.histories.all);
   expect(await textsOf("h1 > .bad")).toEqual(["1 GitRepo is blocked"]);
   expect(await textsOf(".apps > :first-child p")).toEqual([
-    expect.stringMatching(/^Fleet cannot apply commits of fleet-default\/house, because of cache for \d/),
+    expect.stringMatching(/^Fleet cannot apply commits for fleet-default\/house because of cache for \d/),
     expect.stringMatching(/error code: 503$/),
     "Fleet does not retry automatically. To retry, use Force Update or push a commit.",
     "Waiting: #2 Cart: <b>bold</b> prices by author2",
@@ -229,7 +229,7 @@ test("what runs comes first, a failed change stands beside it, and two stages sh
   expect((await textsOf(".stage"))[0]).toMatch(/2\.4\.1.*Show prices.*2\.5\.0 failed.*Rename the labels/);
   await page.locator("#rollouts a", { hasText: "Rename the labels" }).click();
   await page.locator("#times").waitFor();
-  expect(await page.locator("main").innerText()).toMatch(/^(?!.*Not known).*2\.4\.1 → 2\.5\.0/s);
+  expect(await page.locator("main").innerText()).toMatch(/^(?!.*Unknown).*2\.4\.1 → 2\.5\.0/s);
 });
 
 test("a failed change that leaves the version alone does not colour that version", async () => {

@@ -83,7 +83,7 @@ async function headIsDeployed(): Promise<void> {
 
 describe("the page of demo, in a browser", () => {
   test("shows what Signalman waits for, as signalman explain prints it", async () => {
-    await shows("#explain", /deployed; clusters: 3\/3 ready/);
+    await shows("#explain", /deployed; 3 of 3 clusters ready/);
   });
 
   test("`Merge a pull request` deploys a commit to every cluster, and the pull request shows it", async () => {
@@ -121,7 +121,7 @@ describe("the page of demo, in a browser", () => {
     await shows("#rollouts tr", /Deployed.*Set the price of tea to 11/s);
     await shows("#rollouts tr", /Failed.*no matches for kind/s);
     await page.locator("#rollouts tbody a").first().click();
-    await shows("#clusters", /deployed; clusters: (1\/1 ready.*berlin|2\/2 ready.*lisbon.*tokyo)/s);
+    await shows("#clusters", /deployed; (1 of 1 cluster ready.*berlin|2 of 2 clusters ready.*lisbon.*tokyo)/s);
     await page.goto(stage.page?.url ?? "");
     await headIsDeployed();
   });
@@ -130,7 +130,7 @@ describe("the page of demo, in a browser", () => {
     const edited = { gitRepo: "shop", path: "cart", cluster: "berlin" };
     stage.world.act((fleet) => fleet.setWhole(edited, false));
     await openBoard();
-    await page.getByRole("link", { name: "How to let Fleet ignore these fields" }).click();
+    await page.getByRole("link", { name: "How to make Fleet ignore these fields" }).click();
     await shows("#remedies", /edited them manually.*fleet.yaml of shop-cart:.*comparePatches:.*- \/data\//s);
     stage.world.act((fleet) => fleet.setWhole(edited, true));
     await page.goto(stage.page?.url ?? "");
@@ -174,9 +174,9 @@ describe("the page of demo, in a browser", () => {
     const older = head();
     await expect.poll(() => status(older)).toMatch(/^pending/);
     await press("Merge a pull request");
-    await shows("#order", `A newer commit replaced ${older.slice(0, 7)}`);
+    await shows("#order", `A newer commit arrived before ${older.slice(0, 7)}`);
     await flip("tokyo");
-    await expect.poll(() => status(older)).toMatch(/^success: Overwritten by #\d+; .*web .*deployed to staging and production$/);
+    await expect.poll(() => status(older)).toMatch(/^success: Superseded by #\d+; .*web .*deployed to staging and production$/);
   });
 
   test("while GitHub is offline, pushes fail and the page says so; afterwards everything continues", async () => {

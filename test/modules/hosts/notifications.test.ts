@@ -31,9 +31,9 @@ test.each([
 test.each([
   ["gitea: { commitStatus: {} }", "Add gitea.apiUrl"],
   ["gitlab: { commitStatus: {}, apiUrl: https://gitlab.com }", "Add gitlab.auth.tokenSecretRef"],
-  [`gitea: { ${account}, checkRun: {} }`, 'no field "checkRun"'],
+  [`gitea: { ${account}, checkRun: {} }`, 'Unknown field "checkRun"'],
   [`gitlab: { ${account}, mergeRequestComment: {} }`, "pullRequestComment"],
-  [`gitea: { ${account}, commitStatus: {}, sshHost: "git@ssh.example.com:22" }`, "without user and port"],
+  [`gitea: { ${account}, commitStatus: {}, sshHost: "git@ssh.example.com:22" }`, "without a user or port"],
   [`gitea: { ${account}, commitStatus: {} }, github: { commitStatus: {} }`, "github and gitea are both set"],
   [`gitea: { ${account}, commitStatus: {} }, events: [ClusterOffline]`, "A gitea destination cannot report"],
   ["github: { commitStatus: {}, sshHost: ssh.example.com }", "GHE_SSH_HOST"],

@@ -83,5 +83,5 @@ test("send writes no history, and says why", async () => {
     plain,
   );
   expect({ exitCode, stdout }).toEqual({ exitCode: 0, stdout: "" });
-  expect(stderr).toContain('destination "history" sends nothing: only run writes a history');
+  expect(stderr).toContain('destination "history" sends nothing: test messages are not recorded in the history');
 });

@@ -91,7 +91,7 @@ test.each([
     0,
     [],
   ],
-  ["one name twice", typed("two-overrides"), 1, [/write "overrides: hook".*DuplicateName/, /AuthNot/, /AuthNot/]],
+  ["one name twice", typed("two-overrides"), 1, [/set "overrides: hook".*DuplicateName/, /AuthNot/, /AuthNot/]],
   ["a misspelt default", quiet.replace("overrides: hook", "overrides: hok"), 0, [/Did you mean "hook"\?.*NothingToOverride/]],
   ["an override of an override", quiet.replace("overrides: hook", "overrides: hook-pay"), 0, [/Set overrides: hook\./]],
   ["one GitRepo twice", quiet.replace("[pay]", '["sh*"]'), 0, [/"hook-pay" applies/, /"hook-pay" applies/]],

@@ -42,9 +42,9 @@ test.each([
   [['when: stage !== "prod"'], /Use != instead of "!=="/],
   [['when: stage =~ "prod.*"'], /Use a.matches/],
   [["when: production & endsFailure"], /Use && instead of "&"/],
-  [["when: !endsFailure"], /^-:8:13: YAML reads "!" as a tag.*in quotes/],
+  [["when: !endsFailure"], /^-:8:13: YAML reads "!" as a tag.*Quote the entire expression/],
   [['when: !(stage == "dev")'], /^-:8:13: YAML reads "!" as a tag/],
-  [["webhook:", "  preset: slack-api", "  channel: #deploys"], /^-:10:18: "#" begins a comment.*in quotes/],
+  [["webhook:", "  preset: slack-api", "  channel: #deploys"], /^-:10:18: "#" starts a comment.*Quote the value/],
   [["webhook: { preset: slack, url: { name: slack, key: url } }"], /use urlSecretRef instead of url/],
 ])("%j is refused, with the remedy", async (lines, remedy) => {
   expect(await checked(lines)).toEqual({ exitCode: 1, said: [expect.stringMatching(remedy)] });

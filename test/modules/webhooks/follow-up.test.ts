@@ -186,13 +186,13 @@ describe("an answer is untrusted", () => {
     ['{"ok": true}', "is not in the response"],
     ["<html>", "is not in the response"],
     ["", "is missing, because the response has no body"],
-    ['{"id": ".."}', "is empty, or only dots"],
-    ['{"id": {"a": 1}}', "is neither a string nor a whole number"],
-    ['{"id": null}', "is neither a string nor a whole number"],
+    ['{"id": ".."}', "is empty or contains only dots"],
+    ['{"id": {"a": 1}}', "is not a string or an integer"],
+    ['{"id": null}', "is not a string or an integer"],
     ['{"id": 1234567890123456789}', "is a number too large to be read exactly"],
     [`{"id": "${"x".repeat(201)}"}`, "has more than 200 characters"],
-    [String.raw`{"id": "a\u001b[2J"}`, "has characters that cannot be printed"],
-    ['{"id": "Bearer hunter2-hunter2"}', "repeats a Secret, which is never stored"],
+    [String.raw`{"id": "a\u001b[2J"}`, "contains non-printable characters"],
+    ['{"id": "Bearer hunter2-hunter2"}', "contains a value from a Secret, which is never stored"],
   ])("%s is not remembered, and the message is not repeated", async (body, fault) => {
     const it = new ThreadUnderTest(chat);
     it.answers.push({ status: 200, headers: {}, body });

@@ -42,12 +42,12 @@ describe("the outcome of each receiver behaviour (docs/reference/webhooks.md)", 
     [
       "it hangs",
       { kind: "hang" },
-      { outcome: "unknown", reason: "HOST did not answer within 1000 ms", againMs: afterUnknown, requests: 2 },
+      { outcome: "unknown", reason: "HOST did not respond within 1000 ms", againMs: afterUnknown, requests: 2 },
     ],
     [
       "it is too slow",
       { kind: "slow", latencyMs: hourMs },
-      { outcome: "unknown", reason: "HOST did not answer within 1000 ms", againMs: afterUnknown, requests: 2 },
+      { outcome: "unknown", reason: "HOST did not respond within 1000 ms", againMs: afterUnknown, requests: 2 },
     ],
     [
       "it cuts the connection after reading",
@@ -72,25 +72,25 @@ describe("the outcome of each receiver behaviour (docs/reference/webhooks.md)", 
     [
       "429 with Retry-After",
       { kind: "status", status: 429, retryAfterSeconds: 77 },
-      { outcome: "retried", reason: "HOST answered 429", againMs: [77_000, 80_000], requests: 2 },
+      { outcome: "retried", reason: "HOST returned 429", againMs: [77_000, 80_000], requests: 2 },
     ],
     [
       "429 with Retry-After of a day",
       { kind: "status", status: 429, retryAfterSeconds: 86_400 },
-      { outcome: "retried", reason: "HOST answered 429", againMs: [hourMs, hourMs + 1_000], requests: 2 },
+      { outcome: "retried", reason: "HOST returned 429", againMs: [hourMs, hourMs + 1_000], requests: 2 },
     ],
-    ["503", { kind: "status", status: 503 }, { outcome: "retried", reason: "HOST answered 503", againMs: backoff, requests: 2 }],
+    ["503", { kind: "status", status: 503 }, { outcome: "retried", reason: "HOST returned 503", againMs: backoff, requests: 2 }],
     [
       "503 with Retry-After",
       { kind: "status", status: 503, retryAfterSeconds: 30 },
-      { outcome: "retried", reason: "HOST answered 503", againMs: [30_000, 33_000], requests: 2 },
+      { outcome: "retried", reason: "HOST returned 503", againMs: [30_000, 33_000], requests: 2 },
     ],
     [
       "410",
       { kind: "status", status: 410 },
       {
         outcome: "parked",
-        reason: "HOST answered 410. The receiver is permanently gone: remove the destination or change its URL.",
+        reason: "HOST returned 410. The receiver is permanently gone: remove the destination or change its URL.",
         againMs: [300_000, 301_000],
         requests: 2,
       },
@@ -98,14 +98,14 @@ describe("the outcome of each receiver behaviour (docs/reference/webhooks.md)", 
     [
       "401",
       { kind: "status", status: 401 },
-      { outcome: "parked", reason: "HOST answered 401. Check auth and its Secret.", againMs: parked, requests: 2 },
+      { outcome: "parked", reason: "HOST returned 401. Check auth and its Secret.", againMs: parked, requests: 2 },
     ],
     [
       "a redirect",
       { kind: "status", status: 302, location: "http://127.0.0.1:1/" },
       {
         outcome: "parked",
-        reason: "HOST answered 302: redirects are not followed. Use the URL that the receiver redirects to.",
+        reason: "HOST returned 302: redirects are not followed. Use the URL that the receiver redirects to.",
         againMs: parked,
         requests: 2,
       },
@@ -196,7 +196,7 @@ test("under `every`, a message that fails for 72 h is given up, and its Notifica
       notification: { kind: "Notification", namespace: "fleet-default", name: "d" },
       uid: "n",
       code: "Abandoned",
-      message: `Destination "hook" did not accept a message for 72 h, so the message was given up: ${abandoned[0]?.reason}`,
+      message: `Destination "hook" did not accept a message for 72 h, so the message was dropped: ${abandoned[0]?.reason}`,
     },
   ]);
   await delivery.until(() => false, 60_000);

@@ -58,9 +58,9 @@ test("Discord is allowed to mention that role alone", () => {
 });
 
 test.each([
-  ["slack", "oncall", "Write the id of a user group, like S0123456789"],
-  ["slack", "@oncall", 'Write it without "<@" or "@"'],
-  ["slack", "S1> <!channel", "is not an id in the chat"],
+  ["slack", "oncall", "Use a user group ID, such as S0123456789"],
+  ["slack", "@oncall", 'Omit the leading "<@" or "@"'],
+  ["slack", "S1> <!channel", "is not a valid chat ID"],
   ["discord", 123, "Put it in quotes"],
   ["teams", "oncall", "Preset teams cannot mention a group"],
 ])("the preset %s refuses the group %j, and gives the remedy", async (preset, mentionGroup, remedy) => {

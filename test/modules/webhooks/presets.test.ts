@@ -125,5 +125,5 @@ test("`preset` lists the presets, also when one is misspelt", async () => {
   expect((await runCommand(preset, [])).stdout.match(/^\S+/gm)).toEqual(presetNames);
   expect(await runCommand(preset, ["PagerDuty"])).toMatchObject({ exitCode: 0 });
   const { exitCode, stderr } = await runCommand(preset, ["pager-duty"]);
-  expect([exitCode, stderr]).toEqual([2, expect.stringContaining("Did you mean pagerduty? There are: slack, slack-api,")]);
+  expect([exitCode, stderr]).toEqual([2, expect.stringContaining("Did you mean pagerduty? Available: slack, slack-api,")]);
 });

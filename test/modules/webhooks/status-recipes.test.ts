@@ -191,7 +191,7 @@ describe.each([
     expect(it.shown.at(-1)).toEqual(deployed("b"));
     expect(it.outcomes.at(-1)).toEqual({
       kind: "delivered",
-      remark: expect.stringContaining("aaaaaaa keeps its status") as string,
+      remark: expect.stringContaining("the status of commit aaaaaaa was not updated") as string,
     });
   });
 

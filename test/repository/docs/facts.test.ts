@@ -51,7 +51,7 @@ describe("configuration.md", () => {
     expect([...rows.keys()].filter((it) => /^(?:GitRepo|Bundle|Cluster|App)[A-Z]/.test(it))).toEqual([...eventTypes]);
     for (const event of eventTypes) {
       const [, gitHub, webhook] = rows.get(event) ?? [];
-      expect([event, gitHub?.replace("comments: ", "")]).toEqual([
+      expect([event, gitHub?.replace(" (comments only)", "")]).toEqual([
         event,
         standing(event, { allowed: hostEvents, byDefault: hostEvents }),
       ]);
@@ -64,7 +64,7 @@ describe("configuration.md", () => {
       Object.entries(hosts.github.kinds).flatMap(([type, { onByDefault }]) => (onByDefault.includes(event) ? [type] : []));
     const onRequest = hostEvents.filter((it) => !typesWith(it).includes("repositoryDispatch"));
     expect(textOf("docs/reference/configuration.md")).toContain(
-      `A \`repositoryDispatch\` gets \`${onRequest.join("` and `")}\` only on request.`,
+      `For \`repositoryDispatch\`, \`${onRequest.join("` and `")}\` are opt-in.`,
     );
     expect(typesWith("GitRepoWaiting")).toEqual(["pullRequestComment"]);
   });
@@ -74,7 +74,7 @@ describe("configuration.md", () => {
     { allowed, byDefault }: { allowed: readonly EventType[]; byDefault: readonly EventType[] },
   ): string {
     if (byDefault.includes(event)) return "default";
-    return allowed.includes(event) ? "on request" : "never";
+    return allowed.includes(event) ? "opt-in" : "never";
   }
 });
 
@@ -82,7 +82,7 @@ test("notification.md has the defaults of timing", () => {
   const rows = rowsOf("docs/reference/notification.md");
   for (const [name, ms] of Object.entries(timingDefaults)) {
     const [, meaning = ""] = rows.get(`spec.timing.${name.replace(/Ms$/, "")}`) ?? [];
-    expect([name, /Default (\w+)/.exec(meaning)?.[1]]).toEqual([name, formatDuration(ms)]);
+    expect([name, /Default: (\w+)/.exec(meaning)?.[1]]).toEqual([name, formatDuration(ms)]);
   }
 });
 
@@ -109,7 +109,7 @@ describe("git-hosts.md", () => {
 
   test("`run` accepts each documented way to authenticate to GitHub", () => {
     const text = textOf("docs/reference/git-hosts.md");
-    const ways = [...text.matchAll(/^\| (?:a GitHub App|a token|not at all)[^|]*\| ([^|]*)\|$/gm)];
+    const ways = [...text.matchAll(/^\| (?:GitHub App|Token|None)[^|]*\| ([^|]*)\|$/gm)];
     expect(ways).toHaveLength(4);
     const values: Readonly<Record<string, string>> = { APP_ID: "1", PRIVATE_KEY: samplePrivateKey };
     for (const [, variables = ""] of ways) {
@@ -136,8 +136,8 @@ describe("bounds are those of the code", () => {
   test.each([
     ["docs/reference/webhooks.md", `${amount(limits.templateSourceMax)} characters of source`],
     ["docs/internals/delivery.md", `At most ${savesInFlightMax} Deliveries`],
-    ["docs/reference/webhooks.md", `${amount(templateOutputMax)} of output`],
-    ["docs/reference/webhooks.md", `${amount(templateStepsMax)} steps`],
+    ["docs/reference/webhooks.md", `${amount(templateOutputMax)} characters of output`],
+    ["docs/reference/webhooks.md", `${amount(templateStepsMax)} evaluation steps`],
     [
       "docs/reference/webhooks.md",
       `${webhookTimeoutMinMs / 1_000} to ${seconds(webhookTimeoutMaxMs)}, ${seconds(webhookTimeoutDefaultMs)} by default`,
@@ -149,21 +149,21 @@ describe("bounds are those of the code", () => {
     ["docs/reference/guarantees-in-detail.md", `${limits.giveUpMs / 3_600_000} h`],
     ["docs/reference/guarantees-in-detail.md", `after ${breakerFailures} failures in a row`],
     ["docs/reference/guarantees-in-detail.md", `${limits.hostInFlightMax} requests at a time`],
-    ["docs/reference/guarantees-in-detail.md", `(a URL in a Secret ${unknownHostInFlightMax})`],
+    ["docs/reference/guarantees-in-detail.md", `(${unknownHostInFlightMax} for a URL in a Secret)`],
     ["docs/reference/guarantees-in-detail.md", `${limits.ownerInFlightMax} messages at a time`],
     ["docs/guarantees.md", `no sooner than ${seconds(limits.unknownOutcomeMs)}`],
     ["docs/reference/guarantees-in-detail.md", `after ${limits.commitUnknownForNowMs / 60_000} min`],
     ["docs/reference/runtime.md", `at most ${deliveryBytesMax / 1_024} KiB`],
     ["docs/reference/runtime.md", `renewed for ${seconds(leaseDurationMs)}`],
     ["docs/reference/runtime.md", `abandoned within ${seconds(shutdownMs)}`],
-    ["docs/reference/runtime.md", `at most ${1_000 / gitHubQuestionGapMs} a second`],
+    ["docs/reference/runtime.md", `limited to ${1_000 / gitHubQuestionGapMs} per second`],
     [
       "docs/reference/runtime.md",
-      `${amount(gitHubWritesNeedHourly)} requests an hour (half of a limit that is below ${amount(2 * gitHubWritesNeedHourly)})`,
+      `${amount(gitHubWritesNeedHourly)} requests per hour for writes, or half of the rate limit if that is below ${amount(2 * gitHubWritesNeedHourly)}`,
     ],
     ["docs/reference/configuration.md", `for ${orphanKeptMs / 3_600_000} h`],
     ["docs/reference/configuration.md", `at most every ${seconds(limits.pendingUpdateMs)}`],
-    ["docs/reference/notification.md", `count as ${formatDuration(limits.errorGraceMinMs)}`],
+    ["docs/reference/notification.md", `treated as ${formatDuration(limits.errorGraceMinMs)}`],
   ])("%s: %s", (file, text) => {
     expect(textOf(file).replaceAll(/\s+/g, " ")).toContain(text);
   });

@@ -17,7 +17,8 @@ test("every link leads to a file of the repository, and to a heading that is the
 });
 
 test("a link that leads nowhere is found: to a file, to a heading, to a place outside", () => {
-  const text = "# Here\n[a](nowhere.md) [b](#here) [c](#there) [d](guarantees.md#truth) [e](guarantees.md#lies) [f](../../x.md)";
+  const text =
+    "# Here\n[a](nowhere.md) [b](#here) [c](#there) [d](guarantees.md#what-a-report-means) [e](guarantees.md#lies) [f](../../x.md)";
   const broken = brokenLinks(parseDocument("docs/some.md", text), documents);
   expect(broken.map((it) => it.split(": ")[1])).toEqual(["nowhere.md", "#there", "guarantees.md#lies", "../../x.md"]);
 });

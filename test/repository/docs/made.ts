@@ -27,9 +27,9 @@ export const made: Readonly<Record<string, () => string | Promise<string>>> = {
   comment: () => fenced("markdown", comment()),
   cloudEvent: () => fenced("json", cloudEventShown()),
   replay: async () => fenced("json", await replayed()),
-  memory: () => table(["what happens", "`acknowledged`", "`possible`", "`journal`: seen, shown"], streamMemory()),
-  metrics: () => table(["metric", "type", "labels", ""], metricRows()),
-  alerts: () => table(["alert", "after", "what is wrong", "what to do"], alertRows()),
+  memory: () => table(["Event", "`acknowledged`", "`possible`", "`journal`: seen, shown"], streamMemory()),
+  metrics: () => table(["Metric", "Type", "Labels", "Description"], metricRows()),
+  alerts: () => table(["Alert", "For", "Summary", "Action"], alertRows()),
   ...Object.fromEntries(Object.entries(terminalExamples).map(([name, make]) => [name, () => fenced("text", make())])),
 };
 

@@ -47,5 +47,5 @@ test.each([
 });
 
 test("the page warns that a target's name also names the stage elsewhere", () => {
-  expect(readFileSync(join(root, "docs/guide/own-webhook.md"), "utf8")).toMatch(/`name` also\s+\[names that stage\]/);
+  expect(readFileSync(join(root, "docs/guide/own-webhook.md"), "utf8")).toMatch(/`name` also\s+\[sets the stage name\]/);
 });

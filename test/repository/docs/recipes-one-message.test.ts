@@ -96,7 +96,7 @@ type Change = EditIssueOption & BodyOf<paths[`${Issues}/{issue_number}`]["patch"
 type Comment = CreateIssueCommentOption & BodyOf<paths[`${Issues}/{issue_number}/comments`]["post"]>;
 
 /** Before a recovery, `render` opens the issue with a failure of its own. */
-const trial = { title: "❌ web 2.4.0 → 2.4.1 failed", body: expect.stringContaining("This is only a trial.") as string };
+const trial = { title: "❌ web 2.4.0 → 2.4.1 failed", body: expect.stringContaining("This is only a test.") as string };
 
 test.each([
   ["AppFailed", "open", failed, { title: headline, body: failed }],

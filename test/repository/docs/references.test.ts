@@ -20,7 +20,7 @@ test("the pages and sections that comments cite exist", () => {
 
 test("a reference that leads nowhere is found", () => {
   const text = [
-    "// (fleet-facts §1.3, §9.9) (design §7) (RFC 9110 §9.3.6) (CONTRIBUTING.md#a-release, CONTRIBUTING.md#lies)",
+    "// (fleet-facts §1.3, §9.9) (design §7) (RFC 9110 §9.3.6) (CONTRIBUTING.md#publish-a-release, CONTRIBUTING.md#lies)",
     " * See test/README.md, simulator/no.md, fleet-facts.md and no-facts.md.",
     'const files = ["data.md", "docs/architecture.md", "docs/no.md"]; // beside.md',
   ].join("\n");

@@ -17,10 +17,10 @@ const alphabetic: Knowledge = {
 };
 
 const story: readonly (readonly [commit: string, phase: RolloutPhase, what: string])[] = [
-  ["a", "ready", "a runs at first"],
+  ["a", "ready", "a is deployed"],
   ["b", "deploying", "b is pushed"],
   ["c", "deploying", "c is pushed"],
-  ["c", "ready", "c runs"],
+  ["c", "ready", "c is deployed"],
   ["a", "ready", "pinned to a"],
 ];
 

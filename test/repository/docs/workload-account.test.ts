@@ -56,10 +56,10 @@ test("neither the manifest nor the script touches the binding that existing acco
 });
 
 test.each([
-  [["berlin", server], "Give three arguments"],
+  [["berlin", server], "Expected three arguments"],
   [["", server, "file"], "NAME is"],
-  [["berlin", "berlin.example.com", "file"], "begins with https://"],
-  [["berlin", "https://rancher.example.com/k8s/clusters/c-m-berlin", "file"], "the cluster's own API server."],
+  [["berlin", "berlin.example.com", "file"], "starts with https://"],
+  [["berlin", "https://rancher.example.com/k8s/clusters/c-m-berlin", "file"], "direct URL of the cluster's API server."],
   [["berlin", server, "missing/file"], "cannot be written"],
   [["berlin", server, "own"], "your own kubeconfig"],
 ])("the arguments %j are refused before the cluster is changed", (args, remedy) => {
@@ -72,8 +72,8 @@ test.each([
 test.each([
   ["apply", 1, "kubectl config use-context"],
   ["wait", 1, "controller manager"],
-  ["get", 1, "may read Secrets"],
-  ["set-credentials", 1, "Give a new file"],
+  ["get", 1, "can read Secrets"],
+  ["set-credentials", 1, "Specify a new file"],
   ["can-i", 0, "is the cluster of your current context"],
 ])("if kubectl's %s fails, the script exits with %i, says the remedy and claims no success", (failing, status, remedy) => {
   expect(runScript(goodArguments, failing)).toMatchObject({ status, stdout: "", stderr: expect.stringContaining(remedy) });

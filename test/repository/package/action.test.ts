@@ -102,6 +102,6 @@ test("npm gets no token, and its failure names the remedy", async () => {
   const env = { PATH: programs, ACTIONS_RUNTIME_TOKEN: "hunter2", KEPT: "yes" };
   const { status, stdout } = await step(join(await download({ isRelease: false }), "wait"), { token: "hunter2" }, { env });
   expect(status).toBe(2);
-  expect(stdout).toMatch(/KEPT=yes.*npm ci ended with 7\. Name a release's tag/s);
+  expect(stdout).toMatch(/KEPT=yes.*npm ci exited with code 7\. Use a release tag/s);
   expect(stdout).not.toContain("hunter2");
 });

@@ -48,9 +48,9 @@ test.concurrent.for([
 
   expect((await signalman("recipe", "slack")).stdout).toContain("preset: slack");
   expect((await signalman("preset", "slack")).stdout).toContain("kind: Notification");
-  expect(await servedScript(folder)).toContain("What runs where");
+  expect(await servedScript(folder)).toContain("Apps by stage");
 
-  const ending = expect.stringContaining("every promise was kept") as string;
+  const ending = expect.stringContaining("All guarantees held") as string;
   expect(await signalman("demo", "--once")).toEqual({ status: 0, stdout: ending, stderr: "" });
 
   await reportsRollouts(join(folder, "node_modules/.bin/signalman"), context);

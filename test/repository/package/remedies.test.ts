@@ -25,7 +25,7 @@ test.each(Object.entries(brokenInstalls))("%s: the commands that the package pri
   const env = { KUBECONFIG: stage.kubeconfig };
   const { stdout } = await type(["signalman", "doctor", "-o", "wide"], { ...surroundings, env });
   expect(stdout).toMatch(/^ {4}(?:helm|kubectl|env) /m);
-  expect(stdout).not.toMatch(/bin\/signalman|your image into IMAGE/);
+  expect(stdout).not.toMatch(/bin\/signalman|IMAGE to your image repository/);
   for (const [, named] of stdout.matchAll(/helm upgrade (?:--install )?\S+ (\S+)/g)) expect(named).toBe(chart);
   const files = [...stdout.matchAll(/--filename (\S{2,})/g)].map(([, path = ""]) => path);
   expect(files.filter((it) => !isAbsolute(it) || !existsSync(it))).toEqual([]);

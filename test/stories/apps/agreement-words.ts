@@ -68,7 +68,7 @@ export function* misnumbered({ version }: Subject, { name, cell }: Described): I
 
 const signs: Readonly<Record<Trouble, RegExp>> = {
   refused: /Nothing|resource mapping/,
-  unready: /not ready|(?:Available|Replicas): 0\/1|cannot be pulled|cannot pull/,
+  unready: /not ready|(?:Available|Replicas): 0\/1|cannot be pulled|image pull error/,
   deleted: /missing/,
   edited: /differs in/,
 };

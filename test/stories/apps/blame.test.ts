@@ -58,10 +58,10 @@ test("a warning cites each change whose comment shows the fault", async () => {
   it.stage.fleet.setPaused("cart", false);
   await it.pass(deploysMs);
   expect([it.headline(1), it.headline(2)]).toEqual([
-    expect.stringContaining("cannot pull"),
-    expect.stringContaining("cannot pull"),
+    expect.stringContaining("image pull error"),
+    expect.stringContaining("image pull error"),
   ]);
-  expect(it.chat()).toEqual([expect.stringMatching(/cannot pull its image .* Typo by author1 · Dashboard by author2$/)]);
+  expect(it.chat()).toEqual([expect.stringMatching(/has an image pull error .* Typo by author1 · Dashboard by author2$/)]);
 });
 
 test("six apps that go down soon after one change mention its author in the chat and on the pull request", async () => {

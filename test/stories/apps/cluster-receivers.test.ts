@@ -33,7 +33,7 @@ async function silence(it: TroubledFleet, cluster: string): Promise<void> {
 function named({ posts }: TroubledFleet, path: string): readonly string[] {
   const bodies = posts.filter((it) => it.path === `/${path}`).map((it) => JSON.stringify(it.body));
   return bodies
-    .filter((it) => it.includes("stopped checking in"))
+    .filter((it) => / (?:is|are) offline/.test(it))
     .map((body) => ["cart", "pay"].filter((app) => new RegExp(`\\b${app}\\b`).test(body)).join(" "));
 }
 

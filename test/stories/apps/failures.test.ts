@@ -85,7 +85,7 @@ test("an alert stays open while its cluster is offline", async () => {
   it.stage.fleet.setClusterOnline("c2", false);
   await it.pass(4 * failsMs);
   expect([it.chat(), it.openAlerts()]).toEqual([
-    ["❌ Cluster c2 (prod) has stopped checking in · cart, pay, wiki"],
+    ["❌ Cluster c2 (prod) is offline · cart, pay, wiki"],
     [expect.stringContaining("/cluster/c2+"), "prod/wiki"],
   ]);
 });

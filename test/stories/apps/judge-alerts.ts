@@ -29,8 +29,7 @@ const namedMs = (alert: Alert, { app, gitRepo, stage }: TrueHealth) =>
   stageOf(alert) === stage ? alert.gitRepos.get(gitRepo)?.get(app) : undefined;
 export const isOfJob = ({ key }: Alert) => /\/(?:\+\d+)?$/.test(key);
 const firstKeyOf = (alert: Alert | undefined) => alert?.key.replace(/\+worse\d$/, "");
-const isOfEdit = ({ summary }: Alert) =>
-  /differs in|was changed outside git/.test(summary) && !summary.includes("no longer healthy");
+const isOfEdit = ({ summary }: Alert) => /differs in|was changed outside git/.test(summary) && !summary.includes(" degraded");
 
 export function judgePager(healths: readonly TrueHealth[], { alerts, pagesForEdits, blocked = [] }: Pager): string[] {
   const ofApps = alerts.filter((it) => !isOfJob(it));

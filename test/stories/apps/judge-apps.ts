@@ -1,4 +1,4 @@
-// The table in docs/reference/webhooks.md#what-a-chat-and-a-pager-get as a check.
+// The table in docs/guide/chat-and-paging.md#who-is-notified as a check.
 // It reads what receivers got and what the clusters ran, and imports no product.
 
 /** What one GitRepo's clusters in one stage really had of one app, from time to time. */

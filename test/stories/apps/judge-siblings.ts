@@ -71,7 +71,7 @@ function* judgeChanges(apps: readonly string[], happenings: readonly Happening[]
     for (const { app, changes } of named) {
       const text = textAbout(app, it);
       // An outage cites the last change of each app that it may have caused, although other apps have gone past that change.
-      const others = text.includes(" no longer healthy ") ? named.filter((other) => other.app !== app) : [];
+      const others = text.includes(" degraded ") ? named.filter((other) => other.app !== app) : [];
       const fault = changes.hear(
         app,
         text,

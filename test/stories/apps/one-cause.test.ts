@@ -5,7 +5,7 @@ import { deploysMs } from "../stages/world.ts";
 import { failsMs, plain, shipped } from "./on-call.ts";
 import { divisions, four, raised, startFiveApps } from "./one-cause-world.ts";
 
-// The table in docs/reference/webhooks.md#one-cause-one-message, row by row, and what is never joined.
+// The table in docs/reference/webhooks.md#grouping, row by row, and what is never joined.
 
 describe.each(divisions)("with %s, beside a sick app", (division) => {
   async function start() {
@@ -88,7 +88,7 @@ test.each([2, 4])("a server that blocks %i GitRepos is one message and one alert
   const blocked = four.slice(0, count);
   for (const app of blocked) it.fleet.mishaps.setChartFault(`apps/${app}`, "serverDown");
   await it.merge("Notes", { "README.md": "1\n" }, deploysMs);
-  expect(it.headlines()).toEqual([`❌ charts.example.com blocks the deployments of ${count} GitRepos`]);
+  expect(it.headlines()).toEqual([`❌ Deployments of ${count} GitRepos are blocked by errors from charts.example.com`]);
   it.takeDown(["wiki"]);
   await it.pass();
   expect([it.told(), it.calls()]).toEqual([["❌ wiki"], [`open ${blocked.join(" ")}`, "open wiki"]]);

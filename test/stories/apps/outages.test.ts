@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { bundles } from "../bundles/estate.ts";
 import { apps, copiedPager, failsMs, type OnCall, shipped, startOnCall, withTypo } from "./on-call.ts";
 
-// The table in docs/reference/webhooks.md#what-a-chat-and-a-pager-get, row by row.
+// The table in docs/guide/chat-and-paging.md#who-is-notified, row by row.
 // A word in brackets names the recording or story that showed the fault.
 
 const files = apps("cart", "mail", "pay", "wiki");

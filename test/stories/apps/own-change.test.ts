@@ -121,8 +121,8 @@ describe("a change that was seen running", () => {
     ]);
     await it.merge("Three", release("pay", 3), deploysMs);
     expect(await it.toldTo(1)).toEqual([
-      "✅ pay was deployed to c1 and c2; changed since by #2",
-      "success: pay deployed to 2/2 clusters; changed since by #2",
+      "✅ pay was deployed to c1 and c2; later changed by #2",
+      "success: pay deployed to 2/2 clusters; later changed by #2",
     ]);
   });
 });
@@ -163,7 +163,7 @@ describe("while a change waits", () => {
         await (how.includes("commits")
           ? it.merge("Staging", { "apps/pay/staging.yaml": `size: ${size}\n` }, 50_000)
           : it.pass(50_000));
-      const cause = "the cluster has not picked the change up";
+      const cause = "the cluster has not picked up the change";
       expect(await it.toldTo(1)).toEqual([
         expect.stringMatching(/^⏳ (?:A change to )?cart is waiting to deploy to prod$/),
         expect.stringContaining(cause),

@@ -65,7 +65,7 @@ test("a revert ends a warning as soon as its pull request says that it is deploy
   await using it = await startStory({ ...options, hasLabels: true });
   await it.stage.notify("living", shipped("slack-one-message"));
   await it.merge("Typo", app("cart", "acme/cart:2.l"), deploysMs);
-  expect(it.chat().map(plain)).toEqual([expect.stringMatching(/^⚠️ cart 1 → 2.l cannot pull its image/)]);
+  expect(it.chat().map(plain)).toEqual([expect.stringMatching(/^⚠️ cart 1 → 2.l has an image pull error/)]);
   await it.merge("Revert", app("cart", "acme/cart:1"), deploysMs);
   expect(it.headline(2)).toMatch(/^✅/);
   expect(it.chat().map(plain)).toEqual(["✅ cart is back on 1 in staging and prod: #1 was reverted · Revert by author2"]);

@@ -22,7 +22,7 @@ interface Texts {
 
 /** Leaves out the markers, and the list of changes: the sample also changes a chart and a source. */
 function visibleLines(comment: string): readonly string[] {
-  return comment.split("\n").filter((it) => it !== "" && !/^(<!--|Rollout:)/.test(it));
+  return comment.split("\n").filter((it) => it !== "" && !/^(<!--|Image:|Changes:)/.test(it));
 }
 
 async function renderTexts(event: string, stage: string): Promise<Texts> {

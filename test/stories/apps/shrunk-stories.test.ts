@@ -69,7 +69,7 @@ test("a change that undoes another one of its poll has not failed with the app t
   for (const text of ["a: 2\n", "a: 1\n"]) await it.merge("Cart", { "apps/cart/odd.yaml": text }, 0);
   await it.merge("Typo", bundles({ "apps/wiki": "nowhere/wiki:2" }), failsMs);
   const placesOf = (pullRequest: number) => columnsOf(it.status({ pullRequest }), "APP", "STATE");
-  expect([placesOf(2), placesOf(3)]).toEqual([["house | held up"], ["wiki | failed"]]);
+  expect([placesOf(2), placesOf(3)]).toEqual([["house | blocked"], ["wiki | failed"]]);
 });
 
 test("a sick neighbour keeps its name in a comment that is edited after its removal", async () => {
@@ -79,7 +79,7 @@ test("a sick neighbour keeps its name in a comment that is edited after its remo
   const removal = Object.fromEntries(Object.keys(files).flatMap((path) => (path.includes("wiki") ? [[path, null]] : [])));
   await it.merge("Remove", removal, deploysMs);
   await it.merge("Cart again", { "apps/cart/odd.yaml": "a: 3\n" }, deploysMs);
-  expect(it.rows(2).join()).toContain("changed since by #4");
+  expect(it.rows(2).join()).toContain("later changed by #4");
   expect(it.comment(2)).toContain("ℹ️ wiki, which this pull request did not change");
 });
 

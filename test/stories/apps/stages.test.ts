@@ -72,7 +72,7 @@ test("a sibling that comes renames an app on the board without a commit, and its
   expect(columnsOf(it.status(), "APP", "STAGE")).toEqual(["shop | dev", "shop | prod"]);
   it.stage.fleet.setHealthy(place, true);
   await it.pass();
-  expect(it.alerts).toMatchObject([{ summary: expect.stringContaining("shop-dev (shop 1) is no longer"), isOpen: false }]);
+  expect(it.alerts).toMatchObject([{ summary: expect.stringContaining("shop-dev (shop 1) is degraded"), isOpen: false }]);
 });
 
 test("an app's health tells an edit from a missing resource and from Pods that are down", async () => {

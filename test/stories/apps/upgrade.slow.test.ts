@@ -88,7 +88,7 @@ describe.each(playedFilesIn(folder))("an upgrade from %s", (file) => {
     const histories = sweptHistories(world.stage, world.now());
     expect(askHistory("history", histories, { name: "house" }).text()).toContain("Cart and shop 1.1");
     const states = columnsOf(askHistory("status", histories, { pullRequest: 1, name: "house" }), "STATE");
-    expect(states).toContainEqual(expect.stringMatching(/^(?:runs|ran)$/));
+    expect(states).toContainEqual(expect.stringMatching(/^deployed(?:, later changed)?$/));
   });
 
   test("a switch from the copied recipes to presets repeats nothing, and each alert ends under its key", async () => {

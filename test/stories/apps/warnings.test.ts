@@ -103,7 +103,7 @@ test.each([
 
 test("the guide's filter for failures keeps the warning of a crash and its end, and no success", async () => {
   const guide = readFileSync(join(root, "docs/guide/chat-and-paging.md"), "utf8");
-  const when = /^# Trouble.*\nwhen: (.*)$/m.exec(guide)![1]!;
+  const when = /^# Problems.*\nwhen: (.*)$/m.exec(guide)![1]!;
   await using it = await withCartDeployed(several, { slack: shipped("slack", { when }) });
   await it.merge("Wiki 1.1.0", app("wiki", "acme/wiki:1.1.0"), 120_000);
   await crash(it, { restartCount: 2, downMs: 30_000 });
@@ -167,14 +167,14 @@ test("a fault of Pods during a rollout is posted once, and is a reply to a messa
   );
   await it.merge("Typo", app("cart", "acme/cart:1.1.l"), 90_000);
   expect(ofProd(it)).toEqual([
-    "⚠️ cart 1.0.0 → 1.1.l cannot pull its image in prod · image acme/cart:1.1.l cannot be pulled: not found (on c2) · Typo by author1",
+    "⚠️ cart 1.0.0 → 1.1.l has an image pull error in prod · image acme/cart:1.1.l cannot be pulled: not found (on c2) · Typo by author1",
   ]);
   await it.stage.restart(400_000);
   expect([it.chat(), it.chat("/mattermost"), it.alerts]).toEqual([[], [], []]);
   const living = it.slack.messages.map(({ threadTs, texts }) => [threadTs !== "", ...texts.map((text) => text.split("\n")[0])]);
   expect(living.filter(([, text]) => String(text).includes("prod"))).toEqual([
-    [false, "⏳ cart 1.0.0 → 1.1.l is deploying to prod", "⚠️ cart 1.0.0 → 1.1.l cannot pull its image in prod"],
-    [true, "⚠️ cart 1.0.0 → 1.1.l cannot pull its image in prod"],
+    [false, "⏳ cart 1.0.0 → 1.1.l is deploying to prod", "⚠️ cart 1.0.0 → 1.1.l has an image pull error in prod"],
+    [true, "⚠️ cart 1.0.0 → 1.1.l has an image pull error in prod"],
   ]);
   await it.pass();
   expect(ofProd(it)).toEqual([expect.stringMatching(/^❌ cart 1.0.0 → 1.1.l failed in prod/)]);
@@ -185,5 +185,5 @@ test("many apps with one fault share a warning", async () => {
     Object.assign({}, ...["a", "b", "c", "d", "e", "f"].map((name) => app(name, `${registry}/${name}:1`)));
   await using it = await startOnCall({ files: all("acme"), workloadAccess: everyCluster });
   await it.merge("Another registry", all("nowhere"), 180_000);
-  expect(ofProd(it)).toEqual([expect.stringMatching(/ and 3 more cannot pull/)]);
+  expect(ofProd(it)).toEqual([expect.stringMatching(/ and 3 more have image pull errors/)]);
 });

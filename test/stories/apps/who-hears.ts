@@ -79,12 +79,16 @@ export const rows: Readonly<Record<string, readonly Step[]>> = {
     ],
     [
       doing((it) => it.gitRepos.forEach(({ name }) => it.fleet.changeGitRepo(name, {})), 7),
-      [/^▶️ Fleet follows main in \S+ again/, "✅ pay 1 → 2 is deployed to dev and prod"],
+      [/^▶️ Fleet has caught up with main in \S+ at/, "✅ pay 1 → 2 is deployed to dev and prod"],
       0,
     ],
   ],
   "Fleet's Job fails": [
-    [doing((it) => failJobs(it, "serverDown"), 5), ["❌ charts.example.com blocks the deployments of 2 GitRepos"], 1],
+    [
+      doing((it) => failJobs(it, "serverDown"), 5),
+      ["❌ Deployments of 2 GitRepos are blocked by errors from charts.example.com"],
+      1,
+    ],
     [doing((it) => failJobs(it, null), 3), ["▶️ Deployments of cart and pay are no longer blocked in dev and prod"], 0],
   ],
   "Fleet's controller is down": [

@@ -14,11 +14,11 @@ test("a setting that is tuned has run, is no failed change, and runs again when 
   await using it = await startEstate({ files });
   await it.merge("Add", settings(false, false, "pool: 40\n"));
   await it.merge("Raise", settings(false, false, "pool: 60\n"));
-  expect(saidTo(it, 1)).toEqual(["✅ Deployed; changed since by #2", "ran"]);
+  expect(saidTo(it, 1)).toEqual(["✅ Deployed; later changed by #2", "deployed, later changed"]);
   expect(figuresOf(it)).toMatchObject({ failures: 0 });
   await it.merge("Lower", settings(false, false, "pool: 40\n"));
   expect([saidTo(it, 1), saidTo(it, 2)]).toEqual([
-    ["✅ Deployed", "runs"],
+    ["✅ Deployed", "deployed"],
     ["↩️ Reverted by #3", "reverted"],
   ]);
 });
@@ -29,8 +29,8 @@ test("the next release costs no edit of the comment, and one that is overtaken p
   const { sha } = await it.merge("Three", image("slow/web:3"), 30_000);
   await it.merge("Four", image("acme/web:4"));
   expect([saidTo(it, 1), saidTo(it, 2)]).toEqual([
-    ["✅ Deployed", "ran"],
-    ["↪️ Overwritten by #3; house (web 4) is deployed", "superseded"],
+    ["✅ Deployed", "deployed, later changed"],
+    ["↪️ Superseded by #3; house (web 4) is deployed", "superseded"],
   ]);
   expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "success" }]);
 });
@@ -40,7 +40,7 @@ test("trouble before red is remembered over a restart", async () => {
   const { sha } = await it.merge("Wrong", image("nowhere/web:2"), 170_000);
   await it.merge("Right", image("acme/web:3"), 0);
   await it.stage.restart();
-  expect(it.rows(1)).toEqual(["↪️ Overwritten by #2; house (web 3) is deployed"]);
+  expect(it.rows(1)).toEqual(["↪️ Superseded by #2; house (web 3) is deployed"]);
   expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "failure" }]);
 });
 
@@ -59,7 +59,7 @@ test("a line counts where it stands, also after lines above it have come", async
   await it.merge("Ingress on", settings(true, true));
   await it.merge("Metrics off", settings(true, false));
   await it.merge("Three lines", settings(true, false, "a: 1\nb: 2\nc: 3\n"));
-  expect(saidTo(it, 1)).toEqual(["✅ Deployed", "runs"]);
+  expect(saidTo(it, 1)).toEqual(["✅ Deployed", "deployed"]);
   await it.merge("Ingress off", settings(false, false, "a: 1\nb: 2\nc: 3\n"));
   await it.merge("Metrics on", settings(false, true, "a: 1\nb: 2\nc: 3\n"));
   expect([it.rows(1), it.rows(2)]).toEqual([["↩️ Reverted by #4"], ["↩️ Reverted by #5"]]);
@@ -80,11 +80,13 @@ const staged = { files: { "apps/web/fleet.yaml": "{}\n", ...tag("staging", "2.0.
 
 test("a stage lacks a version at an equal commit, and a tag from a diff is marked", async () => {
   await using it = await startEstate(staged);
-  expect(it.status({ name: "house" }).text()).toContain("What staging has and prod lacks is not known");
+  expect(it.status({ name: "house" }).text()).toContain("Cannot determine whether prod is behind staging");
   await it.merge("Promote", tag("prod", "2.0.0"));
   await it.merge("Try", tag("staging", "3.0.0"));
-  expect(it.status({ name: "house" }).text()).toContain("prod lacks:\n  shop:3.0.0 (set in values) (prod has 2.0.0)");
-  expect(it.comment(2)).toContain("image shop `2.0.0` → `3.0.0` (set in values)");
+  expect(it.status({ name: "house" }).text()).toContain(
+    "1 version behind staging:\n  shop:3.0.0 (set in values) (prod has 2.0.0)",
+  );
+  expect(it.comment(2)).toContain("Image: shop `2.0.0` → `3.0.0` (set in values)");
 });
 
 test("the tags of two stages in one poll each count for the stage that their file is named after", async () => {
@@ -114,5 +116,5 @@ test("a key that a change removed is noticed when it returns with another value"
   await using it = await startEstate({ files: { ...files, ...limit("  limit: 10\n") } });
   await it.merge("No limit", limit(""));
   await it.merge("Another limit", limit("  limit: 20\n"));
-  expect(saidTo(it, 1)).toEqual(["✅ Deployed; changed since by #2", "ran"]);
+  expect(saidTo(it, 1)).toEqual(["✅ Deployed; later changed by #2", "deployed, later changed"]);
 });

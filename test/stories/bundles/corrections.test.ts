@@ -13,10 +13,10 @@ test.each(layouts)("%s: a wrong tag that its Pods showed gets no success, and ke
   await it.merge("Corrected", corrected, 0);
   await it.stage.restart(120_000);
   expect(plain(verdictOf(it.comment(1)))).toMatch(
-    /^↪️ This change to (\w+) was overwritten on c1 and c2 by #2; \1 \(shop 2.4.1\) is deployed$/,
+    /^↪️ This change to (\w+) was superseded on c1 and c2 by #2; \1 \(shop 2.4.1\) is deployed$/,
   );
   expect(plain(it.comment(1))).toContain("image shop:2.4.l cannot be pulled: not found");
-  for (const commit of [sha, headSha]) expect(await it.stateOn(commit)).toBe("failure: Failed, then overwritten by #2");
+  for (const commit of [sha, headSha]) expect(await it.stateOn(commit)).toBe("failure: Failed, then superseded by #2");
   expect(listed(it)).toEqual(["GitRepoReady #2"]);
 });
 
@@ -24,7 +24,7 @@ test.each(layouts)("%s: without access to Pods, it passes like any quick bump, b
   await using it = await start({ files, workloadAccess: undefined });
   const { headSha } = await it.merge("Typo", typo, 50_000);
   await it.merge("Corrected", corrected);
-  expect(it.rows(1).map(plain)).toEqual([expect.stringMatching(/^↪️ Overwritten by #2; \w+ \(shop 2.4.1\) is deployed$/)]);
+  expect(it.rows(1).map(plain)).toEqual([expect.stringMatching(/^↪️ Superseded by #2; \w+ \(shop 2.4.1\) is deployed$/)]);
   expect([await it.stateOn(headSha), listed(it)]).toEqual([expect.stringMatching(/^success/), ["GitRepoReady #1 #2"]]);
 });
 
@@ -33,7 +33,7 @@ test("a push that Fleet skipped gets a status of its own if it was in trouble, s
   const sha = await it.host.git.commit(typo, { message: "Typo" });
   await it.merge("Pay", app("pay", "pay:2"), 50_000);
   await it.merge("Corrected", corrected);
-  expect(await it.stateOn(sha)).toBe("failure: Failed, then overwritten by #2");
+  expect(await it.stateOn(sha)).toBe("failure: Failed, then superseded by #2");
 });
 
 test("a change whose Pods had a fault is deployed if it runs after all", async () => {

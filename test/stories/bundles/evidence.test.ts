@@ -39,7 +39,7 @@ describe("a change that is merged while the GitRepo has no cluster", () => {
   test.each([[["cache", "cart", "pay"]], [["cart", "pay"]]])("is not credited with the other apps of %j", async (names) => {
     await using it = await startShop({ files: apps(...names) });
     expect(await mergeWithoutClusters(it, release("pay", 3), deletePay(it))).toMatch(notConfirmed);
-    expect(it.status({ pullRequest: 2 }).text()).not.toContain("came with");
+    expect(it.status({ pullRequest: 2 }).text()).not.toContain("in rollout");
   });
 
   test("is not credited with other apps if Signalman has never seen a cluster", async () => {
@@ -119,7 +119,7 @@ test.each([{ scope: "apps" }, {}])(
     const { sha } = await it.merge("Typo", bundles({ "apps/cart": "acme/cart:2.l" }), 50_000);
     await it.merge("Wiki", release("wiki"), 200_000);
     await it.merge("Fix", release("cart"), failsMs);
-    expect(await it.stateOn(sha)).toBe("failure: Failed, then overwritten by #3");
+    expect(await it.stateOn(sha)).toBe("failure: Failed, then superseded by #3");
   },
 );
 

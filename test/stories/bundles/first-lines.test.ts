@@ -16,7 +16,7 @@ test("comment and chat name the app, its version and the stages, and a later edi
   );
   await it.stage.restart();
   await it.merge("Next", { ...bundles({ "apps/shop": "acme/shop:2.5.0" }), "apps/shop/note.txt": "two\n" });
-  expect(verdictOf(it.comment(1))).toBe("✅ shop 2.4.1 was deployed to staging and prod; changed since by #2");
+  expect(verdictOf(it.comment(1))).toBe("✅ shop 2.4.1 was deployed to staging and prod; later changed by #2");
 });
 
 test("a failure names only the app that fails, and its version is never called deployed", async () => {

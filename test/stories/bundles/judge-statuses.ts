@@ -36,7 +36,7 @@ function* untrue({ ms, state, description }: WrittenStatus, it: Case): Iterable<
   const hasRun = (app: string, runs: Case["runs"]) =>
     runs.some((run) => run.app === app && run.isHealthy && run.fromMs <= ms && run.untilMs >= it.ms);
   // A change that was overtaken passes with what took its place.
-  const runs = description.startsWith("Overwritten") ? it.runs : it.ownRuns;
+  const runs = description.startsWith("Superseded") ? it.runs : it.ownRuns;
   if (!it.apps.every((app) => hasRun(app, runs))) yield `false green: "${description}" came before its apps had run`;
 }
 

@@ -16,14 +16,14 @@ const rested = (rows: readonly string[]): Rested => ({
   successesOf: () => [],
   verdictOf: () => "",
   rowOf: (number) => rows[number - 1]!,
-  placesOf: (number) => [number === 1 ? "cart | reverted" : "cart | runs"],
+  placesOf: (number) => [number === 1 ? "cart | reverted" : "cart | deployed"],
   apps: [],
 });
 
 test.each([
   [1, "✅ Deployed", "false green"],
   [2, "↩️ Reverted by #3", "none of its keys"],
-  [2, "✅ Deployed; changed since by #3", "none of its keys"],
+  [2, "✅ Deployed; later changed by #3", "none of its keys"],
   [2, "❌ Failed", "blame"],
   [2, "", "false red"],
 ])("the judge objects if #%i reads %j", (number, row, finding) => {

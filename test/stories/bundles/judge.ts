@@ -112,10 +112,10 @@ function* overclaimed(it: Case): Iterable<string> {
   if (claimsRun && !hasRun) yield "false green: it never ran";
   const successes = it.successesOf(it.number).filter((text) => !(text.includes("No changes") && it.isOnlyUndoing));
   if (successes.length > 0 && !hasRun && it.wasInTrouble) yield "false green: it was in trouble and never ran, but has a success";
-  if (claimsRun && isWell && !row.includes("changed since") && lost.some((key) => !key.endsWith("/image")))
+  if (claimsRun && isWell && !row.includes("later changed") && lost.some((key) => !key.endsWith("/image")))
     yield "its values are gone";
   for (const [app = "", state] of it.placesOf(it.number).map((place) => place.split(" | "))) {
-    if (state === "runs" && (!it.ranIn(app) || (isWell && lost.some((key) => appOf(key) === app))))
+    if (state === "deployed" && (!it.ranIn(app) || (isWell && lost.some((key) => appOf(key) === app))))
       yield `false green: status says that it runs in ${app}`;
     if (state === "failed" && !it.mayHaveFailed) yield `blame: status says that it failed in ${app}`;
   }
@@ -138,7 +138,7 @@ function* miscalled({ verdictOf, number, apps, appsElsewhere, runs, ms }: Case):
 }
 
 function* misnamed({ row, later, keys, before, mayHaveFailed }: Case): Iterable<string> {
-  const [, number] = /(?:Reverted by|Overwritten by|changed since by) #(\d+)/.exec(row) ?? [];
+  const [, number] = /(?:Reverted by|Superseded by|later changed by) #(\d+)/.exec(row) ?? [];
   if (number === undefined) return;
   const other = later.find((it) => it.number === Number(number));
   if (other === undefined || !keysOf(other).some((it) => keys.includes(it))) yield "that one changed none of its keys";
@@ -148,14 +148,16 @@ function* misnamed({ row, later, keys, before, mayHaveFailed }: Case): Iterable<
 
 function* denied(it: Case): Iterable<string> {
   const { row, later, keys, after, isWell, mayHaveFailed } = it;
-  if (/Failed|[fF]ailing|Blocked|Cannot/.test(row) && !mayHaveFailed) yield "blame: only its neighbours were in trouble";
-  if (isWell && /⏳|Cannot|Failed|[fF]ailing|Blocked|not run everywhere/.test(row)) yield "silence: its bundles are at rest";
+  if (/Failed|[fF]ailing|Blocked|Cannot|Image pull/.test(row) && !mayHaveFailed)
+    yield "blame: only its neighbours were in trouble";
+  if (isWell && /⏳|Cannot|Image pull|Failed|[fF]ailing|Blocked|still deploying/.test(row))
+    yield "silence: its bundles are at rest";
   const touches = (other: Merge) => keysOf(other).some((key) => keys.includes(key));
   // A change that takes back one of the same poll changes no cluster.
   if (later.some(touches) || it.merges.some((other) => other.number < it.number && it.ms - other.ms < 20_000 && touches(other)))
     return;
   if (isWell && !row.startsWith("✅ Deployed")) yield "false red: it runs, and nobody has touched its keys";
-  if (isWell && !it.apps.every((app) => it.placesOf(it.number).includes(`${app} | runs`)))
+  if (isWell && !it.apps.every((app) => it.placesOf(it.number).includes(`${app} | deployed`)))
     yield `status does not say that it runs: ${it.placesOf(it.number).join()}`;
   if (keys.some((key) => isFault(after.get(key))) && !/Failed|[fF]ailing/.test(row)) yield "silence: it broke its bundle";
 }

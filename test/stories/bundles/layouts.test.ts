@@ -68,7 +68,7 @@ test.each([
     `tickets | dev | site:5 | deployed | #1 Theme`,
     `tickets | prod | site:4 | deployed | Begin`,
   ]);
-  expect(it.status({ name: "museum" }).text()).toContain(`tickets: dev has, and prod lacks:\n  site:5`);
+  expect(it.status({ name: "museum" }).text()).toContain(`tickets: prod is 1 version behind dev:\n  site:5`);
 });
 
 test("a folder for each cluster: bundles join, also with a GitRepo that has only that one", async () => {
@@ -129,7 +129,7 @@ test("a rollback takes back only the bundles that it changes", async () => {
   it.stage.fleet.setRevision("house", sha);
   await it.stage.rest();
   expect([1, 2].flatMap((pullRequest) => columnsOf(it.status({ pullRequest }), "APP", "STATE"))).toEqual([
-    "wiki | runs",
+    "wiki | deployed",
     "mail | rolled back",
   ]);
   expect(columnsOf(it.status(), "APP", "VERSION")).toEqual(["mail | mail:1", "wiki | wiki:2"]);

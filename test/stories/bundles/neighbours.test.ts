@@ -21,7 +21,7 @@ test("a sick neighbour is a remark, while the commit's status stays red", async 
   await it.merge("Break", bundles({ "apps/cart": "nowhere/cart:3" }), failsMs);
   expect([2, 3].flatMap((number) => [...it.rows(number), ...placesOf(it, number)])).toEqual([
     "✅ Deployed",
-    "pay | runs",
+    "pay | deployed",
     "❌ Failed",
     "cart | failed",
   ]);
@@ -38,7 +38,7 @@ test("of two pull requests in one push, only the one whose bundle fails is blame
   await it.merge("Pay", refused("pay"), failsMs);
   expect([1, 2].flatMap((number) => [...it.rows(number), ...placesOf(it, number)])).toEqual([
     "✅ Deployed",
-    "cart | runs",
+    "cart | deployed",
     "❌ Failed",
     "pay | failed",
   ]);
@@ -54,7 +54,7 @@ test("a pull request does not wait for a neighbour that has no outcome yet, and 
   await using it = await startEstate({ files });
   await it.merge("Wrong tag", bundles({ "apps/cart": "nowhere/cart:2" }), 40_000);
   await it.merge("Disks", bundles({ "apps/disks": "acme/disks:2" }));
-  expect([it.rows(1), it.rows(2), placesOf(it, 2)]).toEqual([[], ["✅ Deployed"], ["disks | runs"]]);
+  expect([it.rows(1), it.rows(2), placesOf(it, 2)]).toEqual([[], ["✅ Deployed"], ["disks | deployed"]]);
   await it.stage.pass(120_000);
   expect(it.rows(1)).toEqual(["⏳ Waiting"]);
   await it.merge("Pay", refused("pay"), failsMs);
@@ -115,9 +115,9 @@ test("bundles get their pull requests when the git host names them late", async 
   await it.stage.pass(failsMs);
   expect([1, 2].flatMap((number) => [...it.rows(number), ...placesOf(it, number)])).toEqual([
     "✅ Deployed",
-    "cart | runs",
+    "cart | deployed",
     "✅ Deployed",
-    "pay | runs",
+    "pay | deployed",
   ]);
   expect(columnsOf(it.status(), "TITLE")).toEqual(["#1 Cart", "Begin", "#2 Pay"]);
 });

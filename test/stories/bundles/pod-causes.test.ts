@@ -31,7 +31,7 @@ test.each(layouts)("%s: another cause replaces the first, and a webhook is not a
   expect(it.comment(1)).toContain("Secret db is missing");
   it.stage.downstream.objects = recordedObjects("crash");
   await it.stage.pass(31_000);
-  for (const text of [it.description(), it.comment(1), it.board()]) expect(text).toMatch(/crashes[^]* exit code 1/);
+  for (const text of [it.description(), it.comment(1), it.board()]) expect(text).toMatch(/crash(?:es|ing)[^]* exit code 1/);
   expect(it.events().filter(({ type }) => type === "GitRepoWaiting")).toHaveLength(1);
 });
 

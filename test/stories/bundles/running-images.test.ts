@@ -24,7 +24,7 @@ test.each([
   expect(versions()).toEqual(["staging | shop:1.0.0", "prod | shop:1.0.0"]);
   await it.merge("Both", { ...tag("staging", "1.2.0"), ...tag("prod", "1.1.0") }, 200_000);
   expect(versions()).toEqual(["staging | shop:1.2.0", "prod | shop:1.1.0"]);
-  expect(it.comment(1)).toContain("image shop `1.0.0` → `1.1.0`");
+  expect(it.comment(1)).toContain("Image in prod: shop `1.0.0` → `1.1.0`");
   expect(it.stage.webhooks.join()).toMatch(/shop 1\.0\.0 → 1\.2\.0\)? is deployed to staging/);
 });
 
@@ -41,7 +41,7 @@ test("the clusters of one target have their own versions, and a promotion among 
   await it.merge("Staging", tag("staging", "1.1.0"));
   expect(["c1", "c2"].flatMap((cluster) => columnsOf(it.status({ cluster }), "VERSION"))).toEqual(["shop:1.1.0", "shop:1.0.0"]);
   await it.merge("Prod", tag("prod", "1.1.0"));
-  expect(it.comment(2)).toContain("image shop `1.0.0` → `1.1.0`");
+  expect(it.comment(2)).toContain("Image: shop `1.0.0` → `1.1.0`");
 });
 
 test("while clusters refuse, the former image is not said to run, and the new one follows when they answer", async () => {

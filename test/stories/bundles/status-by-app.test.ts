@@ -105,7 +105,7 @@ test("a commit that is replaced before its app runs gets that app's outcome, wha
   expect(await it.stateOn(slow.sha)).toBe("success: cart 2 deployed to 2/2 clusters");
   expect(await it.stateOn(wrong.sha)).toMatch(/^pending: pay 2.l: 0\/2 clusters ready: image .*cannot be pulled/);
   await it.merge("Right", app("pay", "pay:2.1"));
-  expect(await it.stateOn(wrong.sha)).toBe("failure: Failed, then overwritten by #4");
+  expect(await it.stateOn(wrong.sha)).toBe("failure: Failed, then superseded by #4");
 });
 
 test("a change of staging's values is no change for prod", async () => {

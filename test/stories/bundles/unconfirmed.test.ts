@@ -25,7 +25,7 @@ test("a change whose only cluster is deleted does not blame a later change", asy
   it.stage.fleet.removeCluster("c2");
   await it.pass();
   expect(it.comment(1)).toContain("\nThe clusters that this change targeted were removed or no longer run its app.\n");
-  expect((await it.toldTo(1))[1]).toMatch(/^failure: Not confirmed: the clusters that this change was for are gone/);
+  expect((await it.toldTo(1))[1]).toMatch(/^failure: Not confirmed: the clusters that this change targeted were removed/);
 });
 
 test("a change whose lines are removed before it ran", async () => {

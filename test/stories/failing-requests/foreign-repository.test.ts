@@ -6,7 +6,7 @@ import { mergedOnGitHub } from "./merged-on-github.ts";
 import { playedGitRepo } from "./played-git-repo.ts";
 import { Reporting } from "./reporting.ts";
 
-const advice = "suspend this destination for the GitRepo in an override (docs/reference/git-hosts.md#somebody-elses-repository)";
+const advice = "suspend this destination for the GitRepo in an override (docs/reference/git-hosts.md#third-party-repositories)";
 
 const destinations = { status: { github: { commitStatus: {} } }, pr: { github: { pullRequestComment: {} } } };
 const elsewhere = "https://git.example.com/vendor/addons";

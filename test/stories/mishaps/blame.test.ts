@@ -49,7 +49,7 @@ test("status shows first that Fleet is blocked, why, and which changes wait", as
   await it.merge("Cart", release("cart"), deploysMs);
   const [banner, table] = it.status().text().split("\n\n");
   expect(banner!.split("\n")).toEqual([
-    expect.stringMatching(/^Blocked for \d+ min: Fleet cannot apply commits of fleet-default\/house, because of cache$/),
+    expect.stringMatching(/^Blocked for \d+ min: Fleet cannot apply commits for fleet-default\/house because of cache$/),
     expect.stringMatching(/^ {2}.*error code: 503$/),
     `  ${advice}`,
     "  Waiting: #2 Cart (author2)",

@@ -39,7 +39,7 @@ test("a change of a blocked GitRepo's own folder is held up, and so is one of a 
   it.fleet.mishaps.setChartFault("apps/pay", "serverDown");
   await it.merge("Pay", release("pay"), deploysMs);
   await it.merge("Base", { "charts/base/values.yaml": "replicas: 2\n" }, deploysMs);
-  for (const number of [1, 2]) expect((await it.toldTo(number)).join()).toMatch(/held up.*failure: /);
+  for (const number of [1, 2]) expect((await it.toldTo(number)).join()).toMatch(/blocked.*failure: /);
 });
 
 test("the folders of a GitRepo in fleet-local are not shared with fleet-default", async () => {

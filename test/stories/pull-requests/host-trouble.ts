@@ -109,7 +109,7 @@ function testFailingQuestions(name: HostName, host: StartHost): void {
         fail(world, request, { forMs: 0 });
         await world.stage.pass(65 * minuteMs);
       }
-      const words = ["Deployed", expect.stringMatching(/Overwritten|Not confirmed/), "Deployed"];
+      const words = ["Deployed", expect.stringMatching(/Superseded|Not confirmed/), "Deployed"];
       expect(await world.told()).toEqual({ words, listed: ["+#1", "+#2", "+#3"] });
       if (forMs !== Infinity) expect(listedIn(world)).toEqual([1, 3]);
       await world.merge("four");

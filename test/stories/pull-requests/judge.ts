@@ -58,7 +58,7 @@ function* premature(it: Case): Complaints {
   if (exitCode === 0) yield ["false green", "it never ran, but wait exits 0"];
 }
 
-/** "Deployed" is a past fact. Once its lines are gone it says "changed since", and after its exact inverse not even that. */
+/** "Deployed" is a past fact. Once its lines are gone it says "later changed", and after its exact inverse not even that. */
 function* untrue({ running, hasRun, passesInPart, hasFailed, hasInverse, contentIn, rows, now, request }: Case): Complaints {
   // A stack whose carrier left this part out has changed nothing by it.
   const claims = request.kind === "stacked" && !hasRun ? green.filter((it) => it !== "unchanged") : green;

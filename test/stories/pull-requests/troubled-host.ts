@@ -84,7 +84,7 @@ export class TroubledHost {
     const rollouts = this.stage.histories.lines(0).slice(1, -1).reverse();
     return {
       words: comments.map(
-        (it) => /Deployed|Failed|Overwritten|Not confirmed/.exec(tableRows(it.join("\n"))[0]?.state ?? "")?.[0] ?? "",
+        (it) => /Deployed|Failed|Superseded|Not confirmed/.exec(tableRows(it.join("\n"))[0]?.state ?? "")?.[0] ?? "",
       ),
       listed: rollouts.map((it) => it.match(/\+#\d+|may lack some/g)?.join(" ") ?? ""),
     };

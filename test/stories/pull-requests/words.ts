@@ -5,7 +5,7 @@ import type { Status } from "./team-host.ts";
 const openings = {
   deployed: "✅ Deployed",
   unchanged: "➖ No changes",
-  replaced: "↪️ Overwritten by ",
+  replaced: "↪️ Superseded by ",
   reverted: "↩️ Reverted",
   rolledBack: "↩️ Rolled back",
   rewritten: "⚠️ No longer deployed: history was rewritten",
@@ -37,13 +37,13 @@ export function isAfter(rows: readonly Row[]): boolean {
 }
 
 export function isChangedSince(rows: readonly Row[]): boolean {
-  return rows.some(({ words }) => words.includes("; changed since by "));
+  return rows.some(({ words }) => words.includes("; later changed by "));
 }
 
 /** The merges that a row names after "by" or "after", by number or commit. null if it names none. */
 export function namedIn({ words }: Row, merged: readonly Merged[]): readonly Merged[] | null {
   const [, number, sha] =
-    /^\S+ (?:.*; changed since by|Reverted by|Overwritten by|Blocked by|Deployed, after) (?:[#!](\d+)|([\da-f]{7,}))/.exec(
+    /^\S+ (?:.*; later changed by|Reverted by|Superseded by|Blocked by|Deployed, after) (?:[#!](\d+)|([\da-f]{7,}))/.exec(
       words,
     ) ?? [];
   if (number !== undefined) return merged.filter((it) => it.number === Number(number));

@@ -17,5 +17,5 @@ test("an hour of 200 GitRepos with a commit every minute: one write before each 
   const all = Object.values(writes).reduce((sum, it) => sum + it, 0);
   expect(all).toBeLessThanOrEqual(gitHubWritesHourly);
   const document = readFileSync(new URL("../../../docs/reference/performance.md", import.meta.url), "utf8");
-  expect(document).toContain(`**${all} writes an hour, ${(all * 24).toLocaleString("en")} a day**`);
+  expect(document).toContain(`**${all} writes per hour**`);
 });

@@ -24,9 +24,9 @@ test.each(Object.keys(knownFaults))("%s is recognised in the world of its scenar
     const heads = new Set([...world.repositories[0]!.commits.values()].map((it) => it.pullRequest?.headSha));
     const { ms, context, sha, description } = world.ledger
       .of("status")
-      .filter((it) => !it.description.startsWith("Failed, and") || heads.has(it.sha))
+      .filter((it) => !it.description.startsWith("Failed, then") || heads.has(it.sha))
       .findLast((it) =>
-        (isPending ? /cannot apply a later commit/ : /( clusters|this commit,) failed|^Failed, and/).test(it.description),
+        (isPending ? /cannot apply a later commit/ : /( clusters|this commit,) failed|^Failed, then/).test(it.description),
       )!;
     const quote = isPending
       ? `${context} of ${sha} is left pending: "${description}"`

@@ -37,15 +37,15 @@ test("a report that waits for history after an error shows within a minute, also
   await played.pass(25_000);
   expect(shown(played, "app0")).toEqual(nothing);
 
-  const reason = "waiting for GitHub's commit history; the last error: the response is not a comparison";
+  const reason = "waiting for GitHub's commit history; last error: the response is not a comparison";
   const held = {
     failing: {
       code: "HeldBack",
-      message: `The report of destination "status" about GitRepo fleet-default/app0 is stuck: ${reason}`,
+      message: `The report to destination "status" for GitRepo fleet-default/app0 is stuck: ${reason}`,
     },
     pending: 1,
     metric: { history: 1 },
-    explained: `\nReports that are stuck:\n  Notification deployments, destination status, since 2026-11-23 12:03 UTC: ${reason}\n`,
+    explained: `\nStuck reports:\n  Notification deployments, destination status, since 2026-11-23 12:03 UTC: ${reason}\n`,
   };
   await played.pass(35_000);
   expect(shown(played, "app0")).toEqual(held);

@@ -23,7 +23,7 @@ test.each([
 test("a report that is stuck names its own host's error, and never that of a tenant's dead server", async () => {
   const { world, violations } = await judgeWithTenant(await play({ seed: 21 }), { seed: 21 });
   const stored = world.ledger.of("save").flatMap((it) => it.streams);
-  const errors = new Set(stored.flatMap((it) => /the last error: (\w+)/.exec(it)?.[1] ?? []));
+  const errors = new Set(stored.flatMap((it) => /; last error: (\w+)/.exec(it)?.[1] ?? []));
   expect([[...errors], violations]).toEqual([["GitHub"], []]);
 });
 

@@ -12,7 +12,7 @@ export interface Said {
   readonly statuses: readonly { readonly state: string; readonly description: string }[];
   /** The chat's messages since the last rest, whatever they are about. */
   readonly chat: readonly Readonly<Record<string, unknown>>[];
-  /** From `status --pull-request`, each as "cart | prod (c2) | runs". */
+  /** From `status --pull-request`, each as "cart | prod (c2) | deployed". */
   readonly places: readonly string[];
 }
 
@@ -57,7 +57,7 @@ function* placesIn({ number, comments, statuses, chat, places }: Said, stages: D
   for (const [output, own] of Object.entries(texts))
     for (const cluster of own.flatMap((it) => clustersClaimedIn(it, stages))) yield `runs on ${cluster}, says ${output}`;
   for (const [place, rows] of Map.groupBy(places, (it) => it.split(/ \| | \(/, 2).join(" in ")))
-    if (rows.every((it) => it.endsWith(" | runs"))) yield `runs as ${place}, says status`;
+    if (rows.every((it) => it.endsWith(" | deployed"))) yield `runs as ${place}, says status`;
 }
 
 /** Reads "deployed to dev and prod (c2, c5)" and "cart in dev is deployed". A stage's name alone claims all of its clusters. */

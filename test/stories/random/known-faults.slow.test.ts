@@ -85,8 +85,8 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
       await it.merge("A limit for the ingress", settings("", "  limit: 20\n"), deploysMs);
       return it.rows(1);
     },
-    wrong: /changed since by #2/,
-    finding: '#2 "✅ Deployed; changed since by #7": that one changed none of its keys (house)',
+    wrong: /later changed by #2/,
+    finding: '#2 "✅ Deployed; later changed by #7": that one changed none of its keys (house)',
     acts: ["#2 cc550ae cart ingress.limit=; 1800 s", "#7 b3017b3 cart metrics.limit=20; 50 s"],
   },
   "failed-until-all-its-stages-run": {

@@ -53,7 +53,7 @@ export const knownStoryFaults = {
   },
   "changed-since-by-an-equal-line": {
     kind: "bundles",
-    finding: /^(#\d+) "(?:✅ Deployed; changed since|↩️ Reverted) by (#\d+)": that one changed none of its keys/,
+    finding: /^(#\d+) "(?:✅ Deployed; later changed|↩️ Reverted) by (#\d+)": that one changed none of its keys/,
     appliesTo: (story, [first, second]) =>
       new RegExp(`^${first} .* (\\S+) \\w+\\.limit=[,;][^]*^${second} .* \\1 \\w+\\.limit=\\d`, "m").test(story),
   },

@@ -45,7 +45,7 @@ test("twoapps: two folders without a stage in their names are two apps", async (
 test("crash: a crash loop shows long before the commit is degraded", async () => {
   expect(await shownAt("crash", 280)).toMatchInlineSnapshot(`
     [
-      "crash staging not ready now 0/1 #1 New cache",
+      "crash staging not ready 0/1 #1 New cache",
     ]
   `);
 });

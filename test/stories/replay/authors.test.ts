@@ -25,7 +25,7 @@ test("storm: a change that breaks five apps names them all, and a later failure 
     expect(texts(where).at(-1)).toMatch(/^failure: cart, gateway, mailer, search, wiki failed/);
   expect([...texts("comment #1").slice(1), texts("comment #4")[0]]).toMatchInlineSnapshot(`
     [
-      "❌ cart 1.0.0, gateway 1.0.0, mailer 1.0.0 and 2 more failed in prod ⏎ Failed: cart, gateway, mailer, search, wiki ⏎ > search: Deployment.apps "search": spec.replicas: -1: must be greater than or equal to 0 (on prod1) ⏎ Rollout: ⏎ - changes \`cart\` ⏎ - changes \`gateway\` ⏎ - changes \`mailer\` ⏎ - changes \`search\` ⏎ - changes \`wiki\`",
+      "❌ cart 1.0.0, gateway 1.0.0, mailer 1.0.0 and 2 more failed in prod ⏎ Failed: cart, gateway, mailer, search, wiki ⏎ > search: Deployment.apps "search": spec.replicas: -1: must be greater than or equal to 0 (on prod1) ⏎ Changes: ⏎ - changes \`cart\` ⏎ - changes \`gateway\` ⏎ - changes \`mailer\` ⏎ - changes \`search\` ⏎ - changes \`wiki\`",
       "🗑️ cart, gateway, mailer and 2 more were removed from prod ⏎ **Previous error** ⏎ > search: Deployment.apps "search": spec.replicas: -1: must be greater than or equal to 0",
       "❌ A change to cart failed in prod ⏎ > Deployment.apps "cart": spec.template.metadata.labels: \`selector\` does not match template \`labels\` • spec.selector: field is immutable (on prod1)",
     ]
@@ -62,7 +62,7 @@ test("pin: a pin that ends a failure is a rollback, and an app that returns cite
 test("outside: the comment warns of a folder that has moved out of the paths", async () => {
   expect((await heardIn("outside")).texts("comment #2")).toMatchInlineSnapshot(`
     [
-      "⚠️ pay was uninstalled from dev and prod ⏎ > Its folder moved from apps/pay to services/pay, which is outside the paths of the GitRepo move ⏎ Rollout: 🗑️ **removes \`pay\`**",
+      "⚠️ pay was uninstalled from dev and prod ⏎ > Its folder moved from apps/pay to services/pay, which is outside the paths of the GitRepo move ⏎ Changes: 🗑️ **removes \`pay\`**",
     ]
   `);
 });
@@ -90,12 +90,12 @@ test("busy: #6 was deployed, #12 keeps its text, and #23 is only about coupons",
     [
       "pending: catalog is deploying to dev1",
       "pending: catalog v1.1.0 (set in values) is deploying to dev1: image registry.example.test/acme/shop:3.1 cannot be pulled",
-      "failure: Failed, then overwritten by #15",
+      "failure: Failed, then superseded by #15",
     ]
   `);
   expect(texts("comment #23")).toMatchInlineSnapshot(`
     [
-      "✅ coupons is removed from dev, test and prod ⏎ Rollout: 🗑️ **removes \`coupons\`**",
+      "✅ coupons is removed from dev, test and prod ⏎ Changes: 🗑️ **removes \`coupons\`**",
     ]
   `);
   expect(all.filter((it) => it.second > 1_080 && it.text.includes("postman"))).toEqual([]);

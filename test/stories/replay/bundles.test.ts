@@ -15,8 +15,8 @@ const secondOf = ({ requests }: BesideGitea, commit: string, event: string) =>
 test("soon: a wrong tag that is corrected before it turns red is not green", async () => {
   const it = await besideGitea("soon", "history");
   expect([wordsOf(it, 1), statesOf(it, 1), wordsOf(it, 2)]).toEqual([
-    "↪️ Overwritten by #2; soon (app 1.1.0) is deployed",
-    "overwritten",
+    "↪️ Superseded by #2; soon (app 1.1.0) is deployed",
+    "failed, then superseded",
     "✅ Deployed",
   ]);
   expect(Object.values(it.heads[1]!).join()).toMatch(/^failure/);
@@ -40,23 +40,26 @@ test("off: a failed change that is switched off elsewhere is not green, for any 
 test("over: a change of one overlay is no change of the other stages", async () => {
   const it = await besideGitea("over", "divided");
   expect([1, 2, 3, 4].map((number) => wordsOf(it, number))).toEqual([
-    "dev ✅ Deployed; changed since by #2",
-    "dev ✅ Deployed; changed since by #4, test ✅ Deployed, prod ✅ Deployed",
-    "prod ↪️ Overwritten by #5; 450bad7 is deployed",
+    "dev ✅ Deployed; later changed by #2",
+    "dev ✅ Deployed; later changed by #4, test ✅ Deployed, prod ✅ Deployed",
+    "prod ↪️ Superseded by #5; 450bad7 is deployed",
     "dev ✅ Deployed",
   ]);
-  expect([3, 4].map((number) => statesOf(it, number))).toEqual(["no change,no change,overwritten", "runs,no change,no change"]);
+  expect([3, 4].map((number) => statesOf(it, number))).toEqual([
+    "no changes,no changes,failed, then superseded",
+    "deployed,no changes,no changes",
+  ]);
   const status = askHistory("status", it.historiesAt(), { name: "over" });
   expect(columnsOf(status, "TITLE")).toEqual(["#4 1.2.0 on dev", "#2 1.1.0 everywhere", "#5 Prod: fix the file name"]);
-  expect(status.text()).toContain("dev has, and test lacks:\n  app:1.2.0 (test runs 1.1.0)");
+  expect(status.text()).toContain("test is 1 version behind dev:\n  app:1.2.0 (test runs 1.1.0)");
 });
 
 test("edits: a setting that is tuned or moved stays deployed", async () => {
   const it = await besideGitea("edits", "history");
   expect([1, 8, 10].map((number) => `${wordsOf(it, number)}: ${statesOf(it, number)}`)).toEqual([
     "↩️ Reverted by #2: reverted",
-    "✅ Deployed; changed since by #9: ran",
-    "✅ Deployed; changed since by #11: ran",
+    "✅ Deployed; later changed by #9: deployed, later changed",
+    "✅ Deployed; later changed by #11: deployed, later changed",
   ]);
 });
 
@@ -66,7 +69,7 @@ test("deps: a wrong dependsOn is told within a minute, though no id changes", as
   expect(JSON.stringify(told.request.body)).toContain("bundle database does not exist");
   expect(told.ms - it.requests.find(({ commit }) => commit.startsWith("6a280e7"))!.ms).toBeLessThan(45_000);
   expect([1, 2, 3].map((number) => wordsOf(it, number))).toEqual([
-    "↪️ Overwritten by #3; 236b41f is deployed",
+    "↪️ Superseded by #3; 236b41f is deployed",
     "✅ Deployed, after #3",
     "✅ Deployed",
   ]);
@@ -76,11 +79,11 @@ test("loop: the history blames the change that crashed, as its comment does", as
   const it = await besideGitea("loop", "history");
   const histories = it.historiesAt(secondOf(it, "49e55e0", "GitRepoFailed"));
   const history = askHistory("history", histories);
-  expect(columnsOf(history, "BRINGS", "OUTCOME").slice(0, 2)).toEqual(["#2 | held up", "#1 | degraded"]);
+  expect(columnsOf(history, "CHANGES", "OUTCOME").slice(0, 2)).toEqual(["#2 | blocked", "#1 | degraded"]);
   expect(history.json()).toMatchObject({ histories: [{ figures: { failures: 1 } }] });
   expect([1, 2].flatMap((pullRequest) => columnsOf(askHistory("status", histories, { pullRequest }), "STATE"))).toEqual([
     "degraded",
-    "held up",
+    "blocked",
   ]);
 });
 
@@ -93,9 +96,7 @@ test("vers: each cluster has its own version", async () => {
   ]);
   const stages = ["dev | app:1.1.0", "test | app:1.0.0", "prod | app:1.0.0"];
   expect(columnsOf(askHistory("status", histories), "STAGE", "VERSION")).toEqual(stages);
-  expect(it.requests.filter(({ request }) => JSON.stringify(request.body).includes("image app `1.0.0` → `1.1.0`"))).toHaveLength(
-    3,
-  );
+  expect(it.requests.filter(({ request }) => JSON.stringify(request.body).includes(": app `1.0.0` → `1.1.0`"))).toHaveLength(3);
 });
 
 test("tags: a key that the chart does not read is only said to be set", async () => {

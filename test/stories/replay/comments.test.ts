@@ -6,7 +6,7 @@ const bodiesOf = ({ requests }: BesideGitea) =>
 
 test('keep: a bundle and a GitRepo whose resources stay are "no longer managed"', async () => {
   const played = await besideGitea("keep");
-  expect(bodiesOf(played)[0]).toContain("\nRollout: ⚠️ **stops managing `old`**");
+  expect(bodiesOf(played)[0]).toContain("\nChanges: ⚠️ **stops managing `old`**");
   expect(played.rows[2]).toEqual(["keep | ⚠️ No longer managed; its resources are kept | a44e971 | 0/0"]);
 });
 

@@ -25,7 +25,7 @@ test("after `kubectl scale`, the last pull request is told that it was changed o
 
 test("its comment offers the entry of comparePatches", async () => {
   const bodies = (await besideGitea("drift")).requests.map((it) => (it.request.body as { body?: string }).body);
-  const [, yaml = ""] = /not suit a person's edit.*```yaml\n(.*?)```/s.exec(bodies.join()) ?? [];
+  const [, yaml = ""] = /edited them manually.*```yaml\n(.*?)```/s.exec(bodies.join()) ?? [];
   const resource = { apiVersion: "apps/v1", kind: "Deployment", namespace: "drift-stg", name: "web" };
   expect(parse(yaml)).toEqual({ diff: { comparePatches: [{ ...resource, jsonPointers: ["/spec/replicas"] }] } });
 });

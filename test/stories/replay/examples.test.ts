@@ -69,7 +69,7 @@ describe("the stages under a name of their own", () => {
 
   test("contest the status of a cluster outside of all targets, and are told the name to use", async () => {
     const { problems } = await playBesideInstall(renamed.replace("env: staging", "env: test"), "failure");
-    expect(problems).toEqual([expect.stringMatching(/write "overrides: deployments".*\[ContextConflict\]/)]);
+    expect(problems).toEqual([expect.stringMatching(/set "overrides: deployments".*\[ContextConflict\]/)]);
   });
 });
 

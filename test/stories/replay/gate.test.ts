@@ -13,7 +13,7 @@ function statuses({ requests }: BesideGitea, destination: string, sha: string): 
 test("a healthy commit passes by the time that its gate names first, although the cluster checks in nine minutes later", () => {
   expect(statuses(promo, "gate", "2b5f0c2")).toMatchInlineSnapshot(`
     [
-      "pending: Passes once it has been healthy on every cluster for 2m",
+      "pending: Waiting for the commit to be healthy on every cluster for 2m",
       "pending: Passes by 2026-12-26 04:52 UTC if 1/1 clusters stay healthy (2m)",
       "success: Healthy for 2m on 1/1 clusters",
     ]
@@ -23,10 +23,10 @@ test("a healthy commit passes by the time that its gate names first, although th
 test("in a real crash loop the gate names the cause once, and keeps it through the healthy rounds", () => {
   expect(statuses(promo, "gate", "74eec73")).toMatchInlineSnapshot(`
     [
-      "pending: Passes once it has been healthy on every cluster for 2m",
+      "pending: Waiting for the commit to be healthy on every cluster for 2m",
       "pending: Passes by 2026-12-26 05:04 UTC if 1/1 clusters stay healthy (2m)",
-      "pending: Soak timer restarted, not ready: stg: promo-staging-app: Deployment promo-stg/web: Deployment does not have minimum availability, Available: 0/1",
-      "error: Replaced by ca878c6 before it passed",
+      "pending: Timer restarted, not ready: stg: promo-staging-app: Deployment promo-stg/web: Deployment does not have minimum availability, Available: 0/1",
+      "error: Replaced by ca878c6 before the gate passed",
     ]
   `);
 });
@@ -34,17 +34,17 @@ test("in a real crash loop the gate names the cause once, and keeps it through t
 test("a real crash loop does not pass by unreadyGrace, although each of its dips is shorter", () => {
   expect(statuses(promo, "graced", "74eec73")).toMatchInlineSnapshot(`
     [
-      "pending: Passes once it has been healthy on every cluster for 2m",
+      "pending: Waiting for the commit to be healthy on every cluster for 2m",
       "pending: Passes by 2026-12-26 05:04 UTC if 1/1 clusters stay healthy (2m)",
-      "pending: Soak timer stopped by flapping, not ready: stg: promo-staging-app: … Deployment does not have minimum availability, Available: 0/1",
-      "pending: Soak timer restarted, not ready: stg: promo-staging-app: Deployment promo-stg/web: Deployment does not have minimum availability, Available: 0/1",
-      "error: Replaced by ca878c6 before it passed",
+      "pending: Timer stopped by flapping, not ready: stg: promo-staging-app: Deployment … Deployment does not have minimum availability, Available: 0/1",
+      "pending: Timer restarted, not ready: stg: promo-staging-app: Deployment promo-stg/web: Deployment does not have minimum availability, Available: 0/1",
+      "error: Replaced by ca878c6 before the gate passed",
     ]
   `);
 });
 
 test("a Pod that is down for 6 s does not show: the gate's time restarts only at the next crash", () => {
-  const restarted = promo.requests.find((it) => JSON.stringify(it.request.body).includes("Soak timer restarted"));
+  const restarted = promo.requests.find((it) => JSON.stringify(it.request.body).includes("Timer restarted"));
   // The Pod was down from second 1,280 of the recording to 1,286, and again from 1,336.
   expect(Math.floor((restarted?.ms ?? 0) / 10_000) * 10).toBe(1_340);
 });

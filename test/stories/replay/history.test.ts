@@ -161,5 +161,5 @@ test("the last commit that names a pull request merged it", async () => {
 test("a wrong line of the commits file is refused with its field", async () => {
   const file = join(temporaryFolder(), "commits.jsonl");
   writeFileSync(file, '\n{"sha": "a", "parents": [], "pullRequest": {"number": 1, "files": "cart"}}\n');
-  await expect(readCommits(file)).rejects.toThrow('commits.jsonl:2: not a commit: "files" is missing or wrong');
+  await expect(readCommits(file)).rejects.toThrow('commits.jsonl:2: not a commit: "files" is missing or invalid');
 });

@@ -46,8 +46,8 @@ test("drop: the pull request that takes the app off production is told so, and t
     drop.requests.filter((it) => it.destination === "status" && it.commit.startsWith("43cd1f2") && it.event === "GitRepoReady"),
   ).toEqual([]);
   const [during, after] = [await historyTerminal(historiesAt(drop, 1_900)), await historyTerminal(historiesAt(drop, Infinity))];
-  expect((await during.run(status, "--pull-request=2")).stdout).toMatch(/prod +removed .* taken off this stage by 43cd1f2/);
-  expect((await after.run(status, "--pull-request=1", "-o=wide")).stdout).toMatch(/prod +runs /);
+  expect((await during.run(status, "--pull-request=2")).stdout).toMatch(/prod +removed .* removed from this stage by 43cd1f2/);
+  expect((await after.run(status, "--pull-request=1", "-o=wide")).stdout).toMatch(/prod +deployed  /);
 });
 
 /** What `status` says if the histories have stopped at one second, and Fleet is at another. */
@@ -69,8 +69,8 @@ async function shownBehind(
 }
 
 test.each([
-  ["no cluster can apply the next commit", [1_705, 1_850], {}, /not ready now +0\/1 .*\n.*behind Fleet, which is at 15808a7/],
-  ["some cluster cannot apply it", [1_705, 1_850], { readyClusters: 2 }, /not up to date .*\n.*Fleet has 2\/3 clusters/],
+  ["no cluster can apply the next commit", [1_705, 1_850], {}, /not ready +0\/1 .*\n.*behind Fleet, which is at 15808a7/],
+  ["some cluster cannot apply it", [1_705, 1_850], { readyClusters: 2 }, /not up to date .*\n.*Fleet reports 2\/3 clusters/],
   ["the app is uninstalled", [1_570, 1_650], {}, /not up to date .*\n.*cannot apply its commit: no resource found/],
 ] as const)("a history that has stopped shows no green while %s", async (_, seconds, edit, text) => {
   const shown = await shownBehind(seconds, edit);
@@ -83,7 +83,7 @@ test("a history that is current has no remark, unless Fleet cannot read the repo
   expect(await shownBehind([1_705, 1_705])).not.toMatch(/Fleet|not /);
   const conditions = [{ type: "GitPolling", status: "False", message: "authentication required: https://bot:pw@example.com/a" }];
   expect(await shownBehind([1_705, 1_705], { conditions })).toContain(
-    "Fleet cannot read the repository and will not detect new commits: authentication required: https://example.com/a",
+    "Fleet cannot read the repository to detect new commits: authentication required: https://example.com/a",
   );
 });
 

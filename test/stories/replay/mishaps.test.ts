@@ -16,7 +16,9 @@ test("chart: the server of cache's chart is down, so cache fails and holds two c
     "✅ cart 1.1.0 → 1.2.0 is deployed to prod",
     "✅ pay 1.0.0 → 1.1.0 is deployed to prod",
   ]);
-  expect(texts("slack")[2]).toMatch(/error code: 503\. Fleet does not try again by itself\. Force Update or any commit does\.$/);
+  expect(texts("slack")[2]).toMatch(
+    /error code: 503\. Fleet does not retry automatically\. To retry, use Force Update or push a commit\.$/,
+  );
   expect(texts("pagerduty")).toEqual([
     "trigger fleet/fleet-default/chart//+1798782319",
     "resolve fleet/fleet-default/chart//+1798782319",

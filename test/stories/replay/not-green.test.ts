@@ -7,9 +7,9 @@ const words = (rows: readonly string[] = []) => rows.map((it) => it.split(" | ")
 test("corrected: a wrong tag and a crash that are corrected within two minutes have no check mark", async () => {
   const { rows } = await besideGitea("corrected");
   expect([1, 3, 5].flatMap((number) => words(rows[number]))).toEqual([
-    "↪️ Overwritten by #2; cart 2.0.0 is deployed",
-    "↪️ Overwritten by #4; wiki 1.0.0 is deployed",
-    "↪️ Overwritten by #6; cart 2.0.0 is deployed",
+    "↪️ Superseded by #2; cart 2.0.0 is deployed",
+    "↪️ Superseded by #4; wiki 1.0.0 is deployed",
+    "↪️ Superseded by #6; cart 2.0.0 is deployed",
   ]);
 });
 
@@ -26,7 +26,7 @@ test("unwanted: an app that is switched off before it ran is not green, and a mi
 
 test("platform: the same unschedulable change is replaced on each stage", async () => {
   const { rows } = await besideGitea("platform", "targets");
-  expect(words(rows[37])).toEqual([expect.stringMatching(/^↪️ Overwritten by #/)]);
+  expect(words(rows[37])).toEqual([expect.stringMatching(/^↪️ Superseded by #/)]);
   expect(words(rows[10]).join()).not.toContain("✅");
 });
 

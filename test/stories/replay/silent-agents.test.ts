@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { replayed } from "./replayed.ts";
 
-/** The statuses of a recording, as `commit state: description`; the settle time and its "confirming" left out. */
+/** The statuses of a recording, as `commit state: description`; the settle time and its "verifying" left out. */
 async function statusesOf(file: string, timing: object = {}): Promise<readonly string[]> {
   const { statuses } = await replayed(file, { timing });
   return statuses
-    .filter((it) => !/Waiting for Fleet|confirming/.test(it.description))
+    .filter((it) => !/Waiting for Fleet|verifying/.test(it.description))
     .map(({ sha, state, description }) => `${sha.slice(0, 7)} ${state}: ${description}`);
 }
 

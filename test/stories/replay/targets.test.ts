@@ -119,8 +119,8 @@ describe("two bundles, one of which fails on d2 (recording 14), with d1 in dev a
         "fleet/fleet-default/s14 (dev): 80397a5 success Deployed with 646406e to 1/1 clusters",
         "fleet/fleet-default/s14 (prod): ae29b96 success Deployed to 1/1 clusters",
         "fleet/fleet-default/s14 (dev): ae29b96 success Deployed to 1/1 clusters",
-        "fleet/fleet-default/s14 (prod): 80397a5 failure Failed, then overwritten by 646406e",
-        "fleet/fleet-default/s14 (prod): 646406e failure Failed, then overwritten by ae29b96",
+        "fleet/fleet-default/s14 (prod): 80397a5 failure Failed, then superseded by 646406e",
+        "fleet/fleet-default/s14 (prod): 646406e failure Failed, then superseded by ae29b96",
       ]
     `);
     const early = told.find((it) => it.target === "dev");
@@ -153,10 +153,10 @@ describe("two bundles, one of which fails on d2 (recording 14), with d1 in dev a
         "80397a5 pending Replaced by 646406e; waiting for its outcome",
         "80397a5 error No longer reported",
         "646406e error No longer reported",
-        "ae29b96 pending 1/1 clusters ready, confirming",
+        "ae29b96 pending 1/1 clusters ready, verifying",
         "ae29b96 success Deployed to 1/1 clusters",
-        "80397a5 failure Failed, then overwritten by 646406e",
-        "646406e failure Failed, then overwritten by ae29b96",
+        "80397a5 failure Failed, then superseded by 646406e",
+        "646406e failure Failed, then superseded by ae29b96",
       ]
     `);
   });

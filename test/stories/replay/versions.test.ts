@@ -49,7 +49,7 @@ async function written(name: string, { spec = () => ({}), diffs = {}, each = (it
   );
   const { pr = [], history = [] } = Object.groupBy(requests, (it) => it.destination);
   const histories = history.map(({ request }) => (request.body as { spec: RolloutHistory }).spec);
-  const items = pr.flatMap(({ request }) => (request.body as { body: string }).body.match(/^Rollout.*/gm) ?? []);
+  const items = pr.flatMap(({ request }) => (request.body as { body: string }).body.match(/^(?:Changes|Images?)\b.*/gm) ?? []);
   return { histories, items: [...new Set(items)] };
 }
 

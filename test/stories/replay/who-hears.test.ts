@@ -18,14 +18,14 @@ test("edge: a dead cluster is heard five minutes after its last check-in, and on
   `);
   const beforeReturn = all.filter((it) => it.second < 3_000).map((it) => it.text);
   expect(new Set(beforeReturn.join(" ").match(/offline: \w+/g))).toEqual(new Set(["offline: south"]));
-  expect(texts("slack").at(-1)).not.toContain("stopped checking in");
+  expect(texts("slack").at(-1)).not.toMatch(/ (?:is|are) offline/);
 });
 
 test("many: an expired token is one message for six GitRepos, and one for its end", async () => {
   const { all } = await heardIn("many", undefined, { hasTargets: false });
-  expect(all.filter((it) => /Fleet (?:cannot read|reads)/.test(it.text)).map((it) => `${it.where}: ${it.text}`)).toEqual([
+  expect(all.filter((it) => /Fleet (?:cannot|can) read/.test(it.text)).map((it) => `${it.where}: ${it.text}`)).toEqual([
     expect.stringMatching(
-      /^slack: ❌ Fleet cannot read acme\/many, .* · Check .*authentication required.* · many-cart, .*, many-wiki$/,
+      /^slack: ❌ Fleet cannot read acme\/many and .* · Check .*authentication required.* · many-cart, .*, many-wiki$/,
     ),
     "slack: ▶️ Fleet can read acme/many again",
   ]);

@@ -30,7 +30,7 @@ test("tags: each stage has the tag that ran, and never the one whose key the cha
   const comments = requests
     .filter((it) => it.request.url.includes("comments") && it.event === "GitRepoReady")
     .map((it) => JSON.stringify(it.request.body));
-  expect(comments.join()).toContain("image app `1.1.0` → `1.2.0`");
+  expect(comments.join()).toContain(": app `1.1.0` → `1.2.0`");
   expect(comments.join()).not.toContain("1.4.0");
 });
 

@@ -106,9 +106,7 @@ function rows(body: string): string {
 
 /** What failed, what a row waits for, and what was not changed, each in parentheses. */
 function notes(body: string): string {
-  const found = body.matchAll(
-    /^(?:\*\*Not deployed yet.*\*\*)?\n> (.*)|^\*\*(.*)\*\*$|<summary>(.* not changed .*)<\/summary>/gm,
-  );
+  const found = body.matchAll(/^(?:\*\*Waiting.*\*\*)?\n> (.*)|^\*\*(.*)\*\*$|<summary>(.* not changed .*)<\/summary>/gm);
   return [...found].map(([, wait, failure, unchanged]) => ` (${wait ?? failure ?? unchanged})`).join("");
 }
 

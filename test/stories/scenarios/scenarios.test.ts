@@ -30,7 +30,7 @@ describe("some scenario shows", () => {
     ["Waiting for Fleet", /pending "Waiting for Fleet to apply this commit"/],
     ["progress, with who is offline", /pending "1\/2 clusters ready, 1 offline: c2"/],
     ["progress, with who is updating and offline", /pending "0\/3 clusters ready, 2 updating, 1 offline: c3: on c1, /],
-    ["confirming", /pending "2\/2 clusters ready, confirming"/],
+    ["confirming", /pending "2\/2 clusters ready, verifying"/],
     ["Paused", /pending "Paused on 2 clusters"/],
     ["No clusters match", /pending "No clusters match this GitRepo"/],
     ["Replaced by", /pending "Replaced by c; waiting for its outcome"/],

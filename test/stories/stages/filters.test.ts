@@ -133,12 +133,12 @@ test.each([
   [
     'stage == "prod"',
     { c1: "dev", c2: "production" },
-    /never be "prod".* Did you mean "production"\?.* exist: "dev", "production"\.$/,
+    /never equal "prod".* Did you mean "production"\?.* Existing stages: "dev", "production"\.$/,
   ],
-  ['stage == "prod"', { c1: "prod-eu", c2: "prod" }, /"prod" is not the stage "prod-eu"\. Write "when: production"/],
+  ['stage == "prod"', { c1: "prod-eu", c2: "prod" }, /"prod" does not match the stage "prod-eu"\. Use "when: production"/],
   ['stage in ["prod", "prod-eu"]', { c1: "prod-eu", c2: "prod" }, undefined],
-  ['stage == "qa"', { c1: "dev", c2: "prod" }, /no app has that stage\. Stages that exist: "dev", "prod"\.$/],
-  ['stage == "prod"', { c1: "red", c2: "blue" }, /No app has a stage: give the clusters a label such as env: prod\.$/],
+  ['stage == "qa"', { c1: "dev", c2: "prod" }, /no app has that stage\. Existing stages: "dev", "prod"\.$/],
+  ['stage == "prod"', { c1: "red", c2: "blue" }, /No app has a stage: label the clusters, for example with env: prod\.$/],
 ])("the condition of %s beside %j warns: %s", async (when, stages, warning) => {
   await using it = await startWorld({ files, when, stages });
   expect(warnings(it)).toEqual(warning === undefined ? [] : [expect.stringMatching(warning)]);

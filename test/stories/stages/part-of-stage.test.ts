@@ -50,8 +50,8 @@ test.each([
     "✅ wiki 1.0 → 1.1 is deployed to prod (mole)",
   ]);
   for (const pullRequest of [1, 2])
-    expect(columnsOf(it.status({ pullRequest }), "STAGE", "STATE").filter((row) => row.endsWith("runs"))).toEqual([
-      "prod (mole) | runs",
+    expect(columnsOf(it.status({ pullRequest }), "STAGE", "STATE").filter((row) => row.endsWith("| deployed"))).toEqual([
+      "prod (mole) | deployed",
     ]);
   const known = { apps: appsOf(it.stage.histories.all), present: nothingPresent, now: it.now() };
   const page = viewAt({ app: "fleet-default/mail", commit: it.merges[0]!.sha }, known);
@@ -61,7 +61,7 @@ test.each([
 test("history names the part of a stage that a rollout has changed", async () => {
   await using it = await startSites();
   await it.merge("Try mail", tags("mail", { mole: "1.1" }), deploysMs);
-  expect(columnsOf(it.history({ name: "mail", view: { width: 200 } }), "STAGE", "BRINGS")).toContain("prod (mole) | #1");
+  expect(columnsOf(it.history({ name: "mail", view: { width: 200 } }), "STAGE", "CHANGES")).toContain("prod (mole) | #1");
 });
 
 test("a comment adds up the clusters of its GitRepos, and counts those that are too many to name", async () => {

@@ -46,7 +46,7 @@ test.each([
 });
 
 test("sabotage: it is found if an outage mentions the author of a deployed change", async () => {
-  const sabotage = altering(/no longer healthy/, "no longer healthy <@U7>");
+  const sabotage = altering(/degraded/, "degraded <@U7>");
   await expectFound(/which is an outage: #7 is blamed in the chat/, (seed) => playPromotions(seed, { fleet, sabotage }));
 });
 

@@ -92,7 +92,7 @@ test("status and the board show each stage with its version, and what it lacks",
     "test | 1.1 (set in values) | #1 All",
     "prod | 1.1 (set in values) | #1 All",
   ]);
-  expect(it.status({ name: "web" }).text()).toContain("dev has, and test lacks:\n  web:1.2 (set in values) (test has 1.1)");
+  expect(it.status({ name: "web" }).text()).toContain("test is 1 version behind dev:\n  web:1.2 (set in values) (test has 1.1)");
   expect(board(it, "web")).toEqual(["dev deployed 1.2", "test deployed 1.1", "prod deployed 1.1"]);
 });
 

@@ -42,7 +42,7 @@ export function differences(withTargets: Twin, withLabels: Twin): readonly strin
 
 function withoutLater(verdict: string): string {
   return verdict
-    .replaceAll(/, after #\d+|; changed since by #\d+/g, "")
+    .replaceAll(/, after #\d+|; later changed by #\d+/g, "")
     .replace(" was deployed", " is deployed")
     .replace(" were deployed", " are deployed");
 }

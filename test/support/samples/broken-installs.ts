@@ -109,6 +109,8 @@ export const brokenInstalls: Readonly<Record<string, (stage: DoctorStage) => Pro
 
 /** The commands and Helm options in the text that `doctor` prints. Options get the command that they belong to. */
 export function commandsIn(text: string): readonly string[] {
-  const lines = [...text.matchAll(/^ {4}((?:kubectl|helm|echo|env|bin\/|--set).*)$|^In trouble now \(for the cause: (.*)\)$/gm)];
+  const lines = [
+    ...text.matchAll(/^ {4}((?:kubectl|helm|echo|env|bin\/|--set).*)$|^Apps with problems \(for details: (.*)\)$/gm),
+  ];
   return lines.map(([, command, explain = ""]) => command?.replace(/^--set/, "helm --set") ?? explain);
 }

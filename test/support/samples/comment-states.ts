@@ -105,9 +105,9 @@ export const commentStates: Readonly<Record<string, readonly CommentRow[]>> = {
   "⏳ The removal of cart is deploying to prod": prod({ ...of({ name: "cart", isRemoved: true }), state: "inProgress" }),
   "✅ shop 1.4 (set in values) is deployed to prod": prod(of({ name: "shop", version: "1.4", isSetInValues: true })),
   "✅ shop is deployed to prod, after #7": prod({ by: "#7", commit: other }),
-  "✅ shop 2.4.1 was deployed to prod; changed since by #9": prod({ remarks: { changedSince: "#9" } }),
+  "✅ shop 2.4.1 was deployed to prod; later changed by #9": prod({ remarks: { changedSince: "#9" } }),
   "⚠️ shop 2.4.1 is crashing in prod": [dev, ...prod({ ...waiting, podFault: "crash" })],
-  "⚠️ shop 2.4.1 cannot pull its image in prod": prod({ ...waiting, podFault: "image" }),
+  "⚠️ shop 2.4.1 has an image pull error in prod": prod({ ...waiting, podFault: "image" }),
   "✅ web is deployed to 3 clusters": [
     ofGitRepo("pay", { state: "failed", changed: false, detail: standing("none") }),
     ofGitRepo("web"),
@@ -115,12 +115,12 @@ export const commentStates: Readonly<Record<string, readonly CommentRow[]>> = {
   "⏳ shop 2.4.1 is waiting to deploy to prod": prod(waiting),
   "⚠️ shop 2.4.1 is blocked in prod by #6": [{ ...failedRow("prod"), by: "#6" }],
   "↩️ This change to shop was reverted in prod by #2": prod({ state: "reverted", by: "#2" }),
-  "↪️ This change to shop was overwritten in prod by #2; shop 2.4.1 is deployed": prod({
+  "↪️ This change to shop was superseded in prod by #2; shop 2.4.1 is deployed": prod({
     state: "replaced",
     by: "#2",
     remarks: { isSuperseded: true },
   }),
-  "↪️ Part of this change to shop was overwritten in prod by #2; shop 2.4.1 is deployed": prod({ state: "replaced", by: "#2" }),
+  "↪️ Part of this change to shop was superseded in prod by #2; shop 2.4.1 is deployed": prod({ state: "replaced", by: "#2" }),
   "⚠️ This change to shop is not confirmed in prod": prod({ state: "unconfirmed" }),
   [`↩️ shop was rolled back in prod to ${other}`]: prod({ state: "rolledBack", rolledBackTo: other }),
   [`⚠️ This change to shop in prod: No longer deployed: history was rewritten to ${other}`]: prod({

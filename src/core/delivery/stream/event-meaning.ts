@@ -42,7 +42,7 @@ export function isNews({ phase, key }: Rollout, position: ReceiverPosition): boo
 
 /**
  * True if the rollout seems deployed before Signalman saw it. Its progress is not reported
- * (docs/reference/guarantees-in-detail.md#first-sight).
+ * (docs/reference/guarantees-in-detail.md#discovery).
  */
 export function looksSettled(rollout: Rollout): boolean {
   const { clusters } = rollout;

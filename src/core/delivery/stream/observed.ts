@@ -7,7 +7,7 @@ import { type Change, changeStream } from "./change.ts";
 export interface Observed {
   /**
    * The first commit seen in progress, or "". Once it is set, outcomes are news even if nothing was reported yet
-   * (docs/reference/guarantees-in-detail.md#first-sight).
+   * (docs/reference/guarantees-in-detail.md#discovery).
    */
   readonly origin: string;
   readonly journal: Journal;

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { changeStateNames, gateStateName, stateNames } from "./state-names.ts";
 
 test.each([
-  ["passed", undefined, "open"],
+  ["passed", undefined, "passed"],
   ["failed", undefined, "failed"],
   ["pending", 2_000, "soaking"],
   ["pending", 1_000, "waiting"],

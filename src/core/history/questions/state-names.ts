@@ -26,7 +26,7 @@ export const stateNames: Readonly<Record<StageState | ShownOutcome, string>> = {
 /** The states of a change in one stage. */
 export const changeStateNames: Readonly<Record<PresenceState, string>> = {
   runs: "deployed",
-  ran: "deployed, changed since",
+  ran: "deployed, later changed",
   unchanged: "no changes",
   notYet: "not deployed yet",
   deploying: "deploying",
@@ -35,8 +35,8 @@ export const changeStateNames: Readonly<Record<PresenceState, string>> = {
   degraded: "degraded",
   removed: "removed",
   heldUp: "blocked",
-  superseded: "overwritten",
-  overwritten: "failed, then overwritten",
+  superseded: "superseded",
+  overwritten: "failed, then superseded",
   leaving: "being removed",
   rolledBack: "rolled back",
   reverted: "reverted",
@@ -45,9 +45,9 @@ export const changeStateNames: Readonly<Record<PresenceState, string>> = {
   unknown: "unknown",
 };
 
-const gateStateNames = { passed: "open", failed: "failed", pending: "waiting" } as const;
+const gateStateNames = { passed: "passed", failed: "failed", pending: "waiting" } as const;
 
 /** A pending gate is "soaking" while it has soak time left. Before that time starts and after it ends, the gate is "waiting". */
-export function gateStateName({ state, opensAtMs = 0 }: GateTime, now: number): "open" | "soaking" | "waiting" | "failed" {
+export function gateStateName({ state, opensAtMs = 0 }: GateTime, now: number): "passed" | "soaking" | "waiting" | "failed" {
   return state === "pending" && opensAtMs > now ? "soaking" : gateStateNames[state];
 }

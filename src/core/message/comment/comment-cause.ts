@@ -115,7 +115,7 @@ function formerSentence(row: CommentRow): Sentence {
 
 /** `2 clusters failed in prod: c1, c7`, as plain text. */
 function titleOf({ state, failed, failedNames, isDrift, hasRun }: CommentRow, where: string): string {
-  if (state !== "failed") return `${hasRun === true ? "Deployed, then crashing" : "Not deployed yet"}${where}`;
+  if (state !== "failed") return `${hasRun === true ? "Deployed, then crashing" : verdictWords.waiting.label}${where}`;
   if (failed === 0) return `Fleet could not apply this commit${where}`;
   const what = isDrift === true ? verdictWords.edited.label : `${clustersText(failed)} failed`;
   return [what + where, listNames(failedNames, failed)].filter(Boolean).join(": ");

@@ -22,7 +22,7 @@ function lists(...rows: Partial<CommentRow>[]): string {
   const body = commentBody({ marker: "", rows: rows.map(sampleRow), targets: ["staging", "production"] });
   return body
     .split("\n\n")
-    .filter((it) => it.startsWith("Rollout"))
+    .filter((it) => /^(?:Changes|Images?)\b/.test(it))
     .join("\n\n");
 }
 
@@ -39,7 +39,7 @@ test("removals come first and stand out, and versions are named if they moved", 
     removedCount: 3,
   });
   expect(lists({ changes })).toMatchInlineSnapshot(`
-    "Rollout:
+    "Changes:
     - 🗑️ **removes \`shop-db\`**
     - ⚠️ **stops managing \`shop-crds\`**: its resources are kept on the clusters
     - 🗑️ **removes 1 more bundle**
@@ -54,9 +54,9 @@ test("targets that got the same share a list, and a rollout of several pull requ
   const changes = changesOf({ changed: [{ name: "shop-web", chartVersion: { before: "1", after: "2" } }] });
   const other = { gitRepo: "fleet-default/pay", owners: [5, 6], changes: changesOf({ added: [{ name: "pay-api" }] }) };
   expect(lists({ target: "production", changes }, { target: "staging", changes }, other)).toMatchInlineSnapshot(`
-    "Rollout to shop (staging) and shop (production): chart \`1\` → \`2\`
+    "Changes in shop (staging) and shop (production): chart \`1\` → \`2\`
 
-    Rollout to pay, together with other changes: adds \`pay-api\`"
+    Changes in pay (including other commits): adds \`pay-api\`"
   `);
 });
 
@@ -83,7 +83,7 @@ test("if an app's folder has moved, the Bundles tell what goes from what comes",
   const bundle = (name: string, app: string) => ({ name, app: { name: app } });
   const added = [bundle("shop-services-cart", "cart"), bundle("shop-services-pay", "pay")];
   expect(lists({ changes: changesOf({ added, removed: [bundle("shop-apps-cart", "cart")] }) }).split("\n")).toEqual([
-    "Rollout:",
+    "Changes:",
     "- 🗑️ **removes `cart` (Bundle `shop-apps-cart`)**",
     "- adds `cart` (Bundle `shop-services-cart`)",
     "- adds `pay`",

@@ -93,7 +93,7 @@ describe("inserted values stay plain text", () => {
     expect(render(through, { title: "<b>@x" })).toBe(
       `${marker}\n${["&lt;b&gt;@\u200bx", '"&lt;b&gt;@\u200bx"', "&lt;b&gt;@\u200bx", "&lt;b&gt;@\u200bx"].join(" ")}`,
     );
-    expect(() => render("{{{pullRequest.title}}}")).toThrow("{{{x}}} is not allowed in Markdown that GitHub shows: write {{x}}.");
+    expect(() => render("{{{pullRequest.title}}}")).toThrow("{{{x}}} is not allowed in Markdown: use {{x}}.");
   });
 });
 

@@ -67,7 +67,7 @@ export function rowVerdict(row: CommentRow): RowVerdict {
 function successOf({ changed, previewOf, by, detail, offline, remarks }: CommentRow): RowVerdict {
   const leftOut =
     detail?.kind === "offline" ? escapeMarkdown(offlineText({ clusters: { offline, offlineNames: detail.names } })) : "";
-  const since = remarks?.changedSince === undefined ? "" : `; changed since by ${remarks.changedSince}`;
+  const since = remarks?.changedSince === undefined ? "" : `; later changed by ${remarks.changedSince}`;
   // A preview runs its pull request, also if the last push changed nothing.
   if (!changed && previewOf === undefined) return { kind: "unchanged", rest: leftOut + since };
   return {

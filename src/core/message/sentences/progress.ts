@@ -21,7 +21,7 @@ export function progress(rollout: MessageRollout, { source, commit } = gitTerms)
   const has = (code: ReasonCode) => waitingFor.some((it) => it.code === code);
   const reason = waitingFor.find((it) => causeOf(it) !== undefined);
   const why = reason && { cause: causeOf(reason) };
-  if (isAllReady(clusters) && isConfirming(rollout)) return allReady(rollout, "confirming");
+  if (isAllReady(clusters) && isConfirming(rollout)) return allReady(rollout, "verifying");
   if (has("BranchAndRevision"))
     return { opening: "The GitRepo sets both branch and revision, so the deployed commit is unknown; set only one" };
   if (has("AwaitingVersion")) return { opening: "Waiting for Fleet's next poll to choose a version of the chart" };

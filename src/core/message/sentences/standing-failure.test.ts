@@ -15,7 +15,7 @@ const since = "since 12:03 UTC on 22 Nov, before this commit";
 
 test.each<[SampleChanges, string]>([
   [{ rollout: { failure, changed: false } }, `4f2a91c: No changes; failing ${since}: c1, c7: no image`],
-  [{ rollout: { failure } }, `4f2a91c: Change deployed; other parts failing ${since}: c1, c7: no image`],
+  [{ rollout: { failure } }, `4f2a91c: Change deployed; GitRepo failing ${since}: c1, c7: no image`],
   [{ rollout: { failure: { ...failure, holdsChangeBack: true } } }, `4f2a91c: Held back; failing ${since}: c1, c7: no image`],
   [{ rollout: { failure: { ...failure, hasOpenChange: true } } }, `4f2a91c: Failing ${since}: c1, c7: no image`],
   [

@@ -41,7 +41,7 @@ export function standingVerdict({ sinceMs, beganLater, change }: StandingFailure
     case "heldBack":
       return { kind: "heldBackByFailure", rest: `; ${failing}` };
     case "deployed":
-      return { kind: "deployedBesideFailure", rest: `; other parts ${failing}` };
+      return { kind: "deployedBesideFailure", rest: `; ${terms.source} ${failing}` };
   }
 }
 

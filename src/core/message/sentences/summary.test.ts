@@ -25,7 +25,7 @@ test("every event in one line for a chat", () => {
       "fleet-default/shop: Fleet can read the repository again",
       "fleet-default/shop: Fleet has not picked up 4f2a91c, the head of main, and has been behind since 2026-11-23 at 12:00 UTC: it is still on 1d0c3e2; check Fleet's webhook and its gitjob controller",
       "fleet-default/shop: Fleet has caught up with main at 4f2a91c",
-      "fleet-default/shop: bundle shop-web on c7 is gone",
+      "fleet-default/shop: bundle shop-web on c7 was removed",
       "cluster fleet-default/c7: removed from its workspace",
       "fleet-default/shop: web is deploying to 40 clusters",
       "fleet-default/shop: web 2.4.0 → 2.4.1 is waiting to deploy to 9 of 40 clusters: 31/40 clusters ready, 7 updating, 2 offline: c7, c9",

@@ -33,7 +33,7 @@ export const verdictWords = {
   overtaken: words("⏳", "Fleet moved on to another commit"),
 
   // Its Pods show a fault. The keys are those of `PodFault`.
-  image: words("⚠️", "Cannot pull its image", ["cannot pull its image", "cannot pull its image", "in"]),
+  image: words("⚠️", "Image pull error", ["has an image pull error", "have image pull errors", "in"]),
   configuration: words("⚠️", "Cannot start", ["cannot start", "cannot start", "in"]),
   memory: words("⚠️", "Out of memory", ["is out of memory", "are out of memory", "in"]),
   crash: words("⚠️", "Crashing", ["is crashing", "are crashing", "in"]),
@@ -67,7 +67,7 @@ export const verdictWords = {
 
   // The change is no longer there.
   reverted: words("↩️", "Reverted", ["was reverted", "were reverted", "in"]),
-  replaced: words("↪️", "Overwritten", ["was overwritten", "were overwritten", "in"]),
+  replaced: words("↪️", "Superseded", ["was superseded", "were superseded", "in"]),
   unconfirmed: words("⚠️", "Not confirmed", ["is not confirmed", "are not confirmed", "in"]),
   rolledBack: words("↩️", "Rolled back", ["was rolled back", "were rolled back", "in"]),
   rewritten: words("⚠️", "No longer deployed"),

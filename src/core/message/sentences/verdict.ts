@@ -208,10 +208,11 @@ export function statementOf(message: Message, said: AppVerdict & AppsInStage): s
   return wholeStatementOf(message, { ...said, apps: apps.map((it) => ({ ...it, name: cut(it.name, shortNameMax) })) });
 }
 
-/** `prod1: 6 apps are no longer healthy in prod`, or `charts.example.com blocks the deployments of 8 GitRepos`. Otherwise undefined. */
+/** `prod1: 6 apps are degraded in prod`, or `Deployments of 8 GitRepos are blocked by errors from HOST`. Otherwise undefined. */
 function statementOfCause({ joined, appNews, rollout, stages = [] }: Message, { kind }: AppVerdict): string | undefined {
   if (joined === undefined || appNews === undefined) return undefined;
-  if (appNews.server) return `${shortText(appNews.server)} blocks the deployments of ${joined.gitRepoCount} GitRepos`;
+  if (appNews.server)
+    return `Deployments of ${joined.gitRepoCount} GitRepos are blocked by errors from ${shortText(appNews.server)}`;
   if (!joined.isOutage) return undefined;
   const clusters = listNames(rollout.clusters.failedNames, rollout.clusters.failed);
   const names = [...new Set(appNews.listedStages?.flat() ?? stages.flatMap((it) => it.name || []))];

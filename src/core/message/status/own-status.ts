@@ -69,7 +69,7 @@ const placesMax = 60;
 /** `cart 1.2.0 is deployed to dev and prod`, or `cart 1.2.0 deployed to 3/3 clusters`. */
 function successText(entry: Entry): string {
   const { word, by, commit, ready, total, offline, sharedWith, changedSince } = entry.state;
-  const since = changedSince === undefined ? "" : `; changed since by ${changedSince}`;
+  const since = changedSince === undefined ? "" : `; later changed by ${changedSince}`;
   const clusters = { offline: offline?.count ?? 0, offlineNames: offline?.names ?? [] };
   const start = word === "changed" ? `${verdictWords.replaced.label}${by === undefined ? "" : ` by ${namesText(by)}`}; ` : "";
   const end = `${offlineText({ clusters })}${sharedWithText(namesText(sharedWith))}${since}`;

@@ -39,10 +39,10 @@ describe("pending says what the commit waits for", () => {
   test("all are ready, the settle time or the later poll is left", () => {
     const clusters = { ...none, ready: 40 };
     expect(pending({ confirming: true, clusters, waitingFor: [waiting("Settling")] })).toMatchInlineSnapshot(
-      `"pending: 40/40 clusters ready, confirming"`,
+      `"pending: 40/40 clusters ready, verifying"`,
     );
     expect(pending({ applied: false, clusters, waitingFor: [waiting("AwaitingPoll")] })).toMatchInlineSnapshot(
-      `"pending: 40/40 clusters ready, confirming"`,
+      `"pending: 40/40 clusters ready, verifying"`,
     );
   });
   test("all clusters ready on a commit that is not applied yet is not confirming", () => {

@@ -6,7 +6,7 @@ import { joinsOf } from "./joins.ts";
 const body = `{
   "event_action": "{{#if rollout.failure}}trigger{{else}}{{#if (eq type 'ClusterOffline')}}trigger{{else}}resolve{{/if}}{{/if}}",
   "dedup_key": "{{#if installation}}{{installation}}/{{/if}}fleet/{{alertKey}}",
-  {{#if boardUrl}}"links": [{ "href": "{{boardUrl}}", "text": "See it on the board" }],{{/if}}
+  {{#if boardUrl}}"links": [{ "href": "{{boardUrl}}", "text": "View on the board" }],{{/if}}
   "payload": {
     "summary": "{{#if installation}}{{installation}}: {{/if}}{{summary}}",
     "severity": "error",

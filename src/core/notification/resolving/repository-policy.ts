@@ -37,7 +37,7 @@ export type RepositoryPolicy = (gitRepo: {
 export const anyRepository: RepositoryPolicy = () => true;
 
 /**
- * Decides which namespace may report to which repository (docs/guide/security.md#who-may-report-where). Without a policy, any
+ * Decides which namespace may report to which repository (docs/guide/security.md#repository-access). Without a policy, any
  * author of a GitRepo could write to every repository that the GitHub App is installed on: Fleet needs the author's credentials
  * to read a repository, but Signalman uses its own.
  *

@@ -17,7 +17,7 @@ export interface Reservations {
 }
 
 /**
- * Drops the rules whose context is reserved for others (docs/reference/configuration.md#whose-context-it-is):
+ * Drops the rules whose context is reserved for others (docs/reference/configuration.md#context-ownership):
  *
  * 1. `fleet/NS/…`, `fleet/NS@…` and `gate/NS/…` belong to the namespace NS, if that has a claim (`hasClaim`).
  * 2. The context of a final gate belongs to that gate, also against its own namespace.

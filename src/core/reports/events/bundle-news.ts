@@ -175,7 +175,7 @@ export function forgetBundles(
 }
 
 /**
- * Bundles that were already deployed when the rule first asked are not news (docs/reference/guarantees-in-detail.md#first-sight).
+ * Bundles that were already deployed when the rule first asked are not news (docs/reference/guarantees-in-detail.md#discovery).
  */
 function reportedBundles(
   state: CoreState,
