@@ -1,5 +1,5 @@
 /**
- * The project's own lint rules (oxlint JS plugin). They enforce the layout (docs/internals/code-map.md#who-may-import-whom):
+ * The project's own lint rules (oxlint JS plugin). They enforce the layout (docs/internals/code-map.md#import-order):
  *
  * - `core-is-pure`: under `src/core/` there is no await, clock, randomness, log, metric, network or file.
  * - `rooms`: a folder ("room") imports only from the rooms before it.
