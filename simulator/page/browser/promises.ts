@@ -10,12 +10,13 @@ export function truth({ promises: { naive, signalman } }: DemoView): readonly HT
   ];
 }
 
-/** The figure of a card always counts the times that Signalman kept its promise. */
-function figure({ kept, of }: { readonly kept: number; readonly of: number }, what: string): HTMLElement {
+/** The figure of a card always counts the times that Signalman kept its promise. `queued` ones are neither kept nor broken yet. */
+function figure({ kept, of, queued = 0 }: { kept: number; of: number; queued?: number }, what: string): HTMLElement {
+  const allKept = queued === 0 ? "figure good" : "figure";
   return element(
     "p",
-    { class: kept === of ? "figure good" : "figure bad" },
-    element("strong", {}, `${kept} of ${of}`),
+    { class: kept === of ? allKept : "figure bad" },
+    element("strong", {}, `${kept} of ${of + queued}`),
     " ",
     element("em", {}, what),
   );
@@ -49,7 +50,7 @@ export function nothingLost({ promises: { crashes, delivered } }: DemoView): rea
   return [
     element("h2", {}, "Nothing lost"),
     figure(
-      { kept: delivered.count - delivered.twice, of: delivered.count + delivered.waiting },
+      { kept: delivered.count - delivered.twice, of: delivered.count, queued: delivered.waiting },
       "webhooks were delivered exactly once",
     ),
     delivered.waiting === 0

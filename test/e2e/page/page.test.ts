@@ -196,14 +196,14 @@ describe("the page of demo, in a browser", () => {
     await press("Merge a pull request");
     await shows("#webhooks li:first-child .answer-code.refused", "503");
     await shows("#lost", "queued until the receiver is back online");
-    await shows("#lost .figure.bad", "webhooks were delivered exactly once");
+    await shows("#lost .figure:not(.good):not(.bad)", "webhooks were delivered exactly once");
     const { pid } = stage.product;
     await press("Crash Signalman");
     await expect.poll(() => stage.product.crashes.at(-1)?.upMs ?? null).not.toBeNull();
     expect(() => process.kill(pid, 0)).toThrow("ESRCH");
     expect(stage.product.pid).not.toBe(pid);
     await flip("receiver");
-    await shows("#lost", new RegExp(`Process ${pid} killed.*Delivered at`));
+    await shows("#lost", new RegExp(`Process ${pid} was killed.*Delivered at`));
     const ids = stage.world.receiver.accepted().map(({ headers }) => headers["webhook-id"]);
     expect(new Set(ids).size).toBe(ids.length);
   });
