@@ -22,11 +22,11 @@ function figure({ kept, of, queued = 0 }: { kept: number; of: number; queued?: n
   );
 }
 
-/** The "In git order" card: the order of the webhooks, and the newest commit that was overtaken. */
+/** The "In commit order" card: the order of the webhooks, and the newest commit that was overtaken. */
 export function order({ promises }: DemoView): readonly HTMLElement[] {
   const { count, outOfOrder } = promises.delivered;
   return [
-    element("h2", {}, "In git order"),
+    element("h2", {}, "In commit order"),
     figure({ kept: count - outOfOrder, of: count }, "webhooks arrived in order"),
     promises.overtaken === null
       ? element("p", { class: "note" }, "Merge two pull requests quickly to see that they are reported in order.")

@@ -14,8 +14,6 @@ function countingStatus(healthyForMs: number): string {
 }
 
 test("a gate of seconds says what it waits for, and only a longer one names a time of day", () => {
-  expect(countingStatus(3_000)).toMatch(
-    /^Waiting for \d+\/\d+ clusters to stay healthy for 3s and for their agents to check in$/,
-  );
+  expect(countingStatus(3_000)).toMatch(/^Waiting for all clusters to stay healthy for 3s and for their agents to check in$/);
   expect(countingStatus(60_000)).toMatch(/^Passes by 2026-11-23 12:23 UTC if /);
 });

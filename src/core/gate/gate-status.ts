@@ -44,7 +44,7 @@ export function currentStatus(gate: Gate, check: GateCheck): CommitState {
     });
   const opening =
     healthyForMsOf(rule) < timedFromMs
-      ? `Waiting for ${clusters} to stay healthy for ${duration} and for their agents to check in`
+      ? `Waiting for all clusters to stay healthy for ${duration} and for their agents to check in`
       : `Passes by ${minuteAfter(announcedMs + announcedSlackMs + observation.checkinMaxMs)} if ${clusters} stay healthy (${duration})`;
   if (own === undefined) return commitState("pending", { opening });
   const remedy = own.wasDip && unreadyGraceMsOf(rule) === 0 ? " by an unready Pod; see unreadyGrace" : "";
