@@ -44,7 +44,7 @@ test("a real Alertmanager gets an app's alert, keeps it through its own restart 
       harm: "down",
       gitrepo_namespace: "fleet-default",
     },
-    annotations: { summary: "pay fails in prod." },
+    annotations: { summary: "pay is failing in prod." },
   });
   const isSameAlert = async () => (await openAlerts()).map((it) => it.startsAt).join() === alert!.startsAt;
 

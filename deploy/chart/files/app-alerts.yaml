@@ -34,7 +34,7 @@ groups:
           # Not `info`, because Alertmanager in Rancher inhibits that severity until another app fails.
           severity: warning
         annotations:
-          summary: '{{ $labels.app }} was modified outside Git{{ with $labels.stage }} in {{ . }}{{ end }}.'
+          summary: '{{ $labels.app }} was changed outside git{{ with $labels.stage }} in {{ . }}{{ end }}.'
           description: 'To see the affected clusters and the cause, run `signalman status {{ $labels.gitrepo_namespace }}/{{ $labels.gitrepo }}` or open the board.'
       # An alert that is already open does not page again, so a worsening outage fires an additional alert.
       - alert: FleetAppWorse

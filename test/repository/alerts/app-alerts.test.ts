@@ -65,7 +65,7 @@ test.each([
 test.each([
   ["down", "FleetAppFailing", "critical", "pay is failing in prod."],
   ["blocked", "FleetAppFailing", "critical", "Fleet cannot apply commits for pay in prod."],
-  ["edited", "FleetAppEdited", "warning", "pay was modified outside Git in prod."],
+  ["edited", "FleetAppEdited", "warning", "pay was changed outside git in prod."],
 ])("the harm %s is the alert %s with the severity %s", async (harm, name, severity, summary) => {
   const labels = {
     namespace: "signalman",

@@ -64,7 +64,7 @@ test.each([
   const [alertname, severity, summary] = {
     down: ["FleetAppFailing", "critical", "pay is failing."],
     blocked: ["FleetAppFailing", "critical", "Fleet cannot apply commits for pay."],
-    edited: ["FleetAppEdited", "warning", "pay was modified outside Git."],
+    edited: ["FleetAppEdited", "warning", "pay was changed outside git."],
   }[own.harm]!;
   const alert = {
     exp_labels: { ...labels, severity },
