@@ -7,6 +7,7 @@ import type { Reason, Rollout } from "../../core/verdict/rollout.ts";
 import { duration } from "./duration.ts";
 import type { Verdict } from "./verdicts.ts";
 import { termsOf } from "../../core/fleet/helm-op.ts";
+import { clustersText } from "../../core/message/sentences/app-words.ts";
 import { verdictWords } from "../../core/message/sentences/verdict-words.ts";
 import { lowered } from "../../core/text/letter-case.ts";
 
@@ -87,7 +88,7 @@ export function stateLine(rollout: Rollout, explained: Explained): string {
   const state = verdict(rollout, explained);
   const isFailureCounted = phase === "failed" && clusters.failed > 0 && !hasOnlyDrifted(rollout, explained);
   const first = isFailureCounted ? "failed" : "ready";
-  const share = `${clusters[first]} of ${clusters.total} ${clusters.total === 1 ? "cluster" : "clusters"}`;
+  const share = `${clusters[first]} of ${clustersText(clusters.total)}`;
   const others = (["ready", "updating", "failed", "offline", "paused"] as const).filter((it) => it !== first && clusters[it] > 0);
   const opening = isFailureCounted ? `${state} on ${share}` : `${state}; ${share} ready`;
   return [opening, ...others.map((it) => `${clusters[it]} ${it}`)].join(", ");

@@ -80,6 +80,6 @@ function tableLine(cells: readonly string[]): string {
 }
 
 /** `unit` says what is counted, unless a column's title does. */
-export function clusters({ ready, total, offline }: CommentRow, unit = ""): string {
+function clusters({ ready, total, offline }: CommentRow, unit = ""): string {
   return `${ready}/${total}${unit}${offline > 0 ? `, ${offline} offline` : ""}`;
 }
