@@ -6,7 +6,7 @@ import { SlowestFirst } from "./test/slowest-first.ts";
 /** Tests that put nock or a stub between the product and the network, which every other file of the same process would feel. */
 const withNock = [
   "src/commands/enterprise-host.test.ts",
-  "src/destinations/{commit-status,commit-status-refused,pull-request-comment}.test.ts",
+  "src/destinations/{commit-status,commit-status-rejected,pull-request-comment}.test.ts",
   "src/hosts/git-reader.test.ts",
   "src/hosts/github/{outcome,start-github,token-clients}.test.ts",
 ];

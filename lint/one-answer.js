@@ -9,19 +9,19 @@ const makers = /^src\/core\/(?:app|fleet|verdict|workloads)\//;
 /** The names that only the makers use, each with what it answers and with the one other file that may use it. */
 const answers = new Map([
   ["alone", ["a bundle's verdict"]],
-  ["certainlyParted", ["the stage in an app's name", "src/core/message/sentences/app-words.ts"]],
-  ["stageInPaths", ["the stage in an app's name", "src/core/message/sentences/app-words.ts"]],
-  ["clusterStageOf", ["a cluster's stage", "src/core/state/cluster-stages.ts"]],
-  ["namesProduction", ["whether a stage is production"]],
-  ["shortNaming", ["a bundle's name", "src/core/reports/changes/report-bundles.ts"]],
-  ["leadingVersionOf", ["an app's version"]],
+  ["splitCertainStageName", ["the stage in an app's name", "src/core/message/sentences/app-text.ts"]],
+  ["findStageInPaths", ["the stage in an app's name", "src/core/message/sentences/app-text.ts"]],
+  ["resolveClusterStage", ["a cluster's stage", "src/core/state/cluster-stages.ts"]],
+  ["isProductionName", ["whether a stage is production"]],
+  ["createNameShortener", ["a bundle's name", "src/core/reports/changes/bundles-report.ts"]],
+  ["findPrimaryVersion", ["an app's version"]],
 ]);
 
 const workloadsWiring = new Set([
   "src/commands/explain/read-workloads.ts",
   "src/commands/replay/replay-recording.ts",
-  "src/commands/run/term.ts",
-  "src/core/reconcile/explain-judgements.ts",
+  "src/commands/run/leader-term.ts",
+  "src/core/reconcile/explain-workloads.ts",
   "src/core/state/core-effect.ts",
   "src/core/state/core-state.ts",
   "src/core/step.ts",

@@ -14,7 +14,7 @@ const coreFolders = [
   "destination",
   "notification",
   "message",
-  "former",
+  "legacy",
   "gate",
   "history",
   "delivery",
@@ -32,7 +32,7 @@ const innerRooms: Readonly<Record<string, readonly string[]>> = {
   notification: ["conditions", "presets", "rule.ts", "schema", "resolving"],
   delivery: ["stream", "storage", "sending", "step.ts"],
   reports: [
-    "pass.ts",
+    "context.ts",
     "git-deadline.ts",
     "waiting.ts",
     "changes",
@@ -43,7 +43,7 @@ const innerRooms: Readonly<Record<string, readonly string[]>> = {
     "apps",
     "gates.ts",
     "report.ts",
-    "after-send.ts",
+    "record-send.ts",
   ],
 };
 

@@ -98,7 +98,7 @@ const coreIsPure = {
 };
 
 /** The files that decide which message a verdict gets. */
-const deciders = /^src\/core\/reports\/(?:commits\/consider(?:-gate)?|origins\/concerned|apps\/report-apps)\.ts$/;
+const deciders = /^src\/core\/reports\/(?:commits\/reconcile-(?:stream|gate)|origins\/related-streams|apps\/report-apps)\.ts$/;
 
 /** Returns the reason why `path` may not import `target`, or null if it may. */
 function forbidden(path, target) {
@@ -121,7 +121,7 @@ function forbidden(path, target) {
   return forbiddenInCore(coreRoomOf(path), coreRoomOf(target));
 }
 
-/** `src/core/delivery/sending/learn.ts` → `delivery/sending`; a file in no room is named by its path below `src/core/`. */
+/** `src/core/delivery/sending/send-result.ts` → `delivery/sending`; a file in no room is named by its path below `src/core/`. */
 function coreRoomOf(path) {
   const inCore = path.slice("src/core/".length);
   return coreRooms.find((room) => inCore.startsWith(`${room}/`)) ?? inCore;
@@ -163,7 +163,7 @@ const oneDoor = {
         if (kindFields.has(left.property?.name ?? left.name) && kindNames.test(node.right.value))
           context.report({
             node,
-            message: "A destination's type is not compared. Remedy: ask `traitsOf` or `isOnHost` (core/destination).",
+            message: "A destination's type is not compared. Remedy: ask `getDestinationTraits` or `isOnHost` (core/destination).",
           });
       },
     };
@@ -190,7 +190,7 @@ const rooms = {
       ImportDeclaration(node) {
         const target = resolveImport(path, node.source.value);
         // A reader of a former release fills in the types of the room that calls it.
-        const isReadersType = path.startsWith("src/core/former/") && node.importKind === "type";
+        const isReadersType = path.startsWith("src/core/legacy/") && node.importKind === "type";
         const reason = target === null || isReadersType ? null : forbidden(path, target);
         if (reason !== null) context.report({ node, message: `${path} may not import ${target}: ${reason}.` });
       },

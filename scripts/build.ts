@@ -9,7 +9,7 @@ import { build, type Plugin } from "rolldown";
 import manifest from "../package.json" with { type: "json" };
 import { loadPageAssets } from "../simulator/page/page-assets.ts";
 import { loadPageFiles } from "../src/commands/board/page-files.ts";
-import { generatedApi, notLoaded } from "../src/kubernetes/load-kube-config.ts";
+import { generatedApiPath, generatedApiStub } from "../src/kubernetes/load-kube-config.ts";
 import { billOf, bundledPackages, licencesOf } from "./build/bundled-packages.ts";
 
 const root = dirname(import.meta.dirname);
@@ -19,10 +19,10 @@ const board = await loadPageFiles();
 const onlyInTests = 'throw new Error("The simulated GitHub holds requests against GitHub\'s schemas in a clone alone.");';
 /** Modules that are replaced in `dist/`, by path suffix. */
 const replaced: Readonly<Record<string, () => Promise<string> | string>> = {
-  [generatedApi]: () => notLoaded,
+  [generatedApiPath]: () => generatedApiStub,
   // With that replaced, the loader needs no module hooks, which Node 20 lacks.
   "/src/kubernetes/load-kube-config.ts": () =>
-    'export const loadKubeConfig = async () => (await import("@kubernetes/client-node/dist/config.js")).KubeConfig;',
+    'export const importKubeConfigClass = async () => (await import("@kubernetes/client-node/dist/config.js")).KubeConfig;',
   // The page's assets are embedded, because building them needs the sources.
   "/simulator/page/page-assets.ts": async () => {
     const assets = JSON.stringify([...(await loadPageAssets())]);

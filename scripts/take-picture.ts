@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { demoStory } from "../simulator/story/demo-story.ts";
-import { startStage } from "../src/commands/demo/start-stage.ts";
+import { startDemoEnvironment } from "../src/commands/demo/start-environment.ts";
 import { startChromium } from "../test/e2e/page/chromium.ts";
 import { playSteps } from "../test/e2e/page/play-steps.ts";
 
@@ -35,7 +35,7 @@ async function takeChat(page: Page): Promise<void> {
   await page.locator("#chat").screenshot({ path: join(pictures, "chat.png") });
 }
 
-const stage = await startStage({ port: 0, logLevel: "info", stderr: process.stderr, signal });
+const stage = await startDemoEnvironment({ port: 0, logLevel: "info", stderr: process.stderr, signal });
 try {
   const browser = await startChromium({ colorScheme: "light", viewport: { width: 1_240, height: 900 } });
   try {

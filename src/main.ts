@@ -1,17 +1,17 @@
 import { once } from "node:events";
 import { setTimeout as delay } from "node:timers/promises";
 import { describeUnknownName } from "./settings/named-list.ts";
-import { helpOf, overview } from "./settings/settings-help.ts";
+import { formatSubcommandHelp, formatOverviewHelp } from "./settings/settings-help.ts";
 import { type Subcommand, subcommands } from "./settings/subcommands.ts";
 import { stopOnSignals } from "./stop-on-signals.ts";
 import { version } from "./telemetry/version.ts";
 import type { Command, Invocation } from "./commands/invocation.ts";
 
 /** Finds the command of a subcommand and runs it; returns the exit code. */
-async function main([subcommand = "", ...args]: readonly string[], surroundings: Omit<Invocation, "args">): Promise<number> {
-  const { stdout, stderr } = surroundings;
+async function main([subcommand = "", ...args]: readonly string[], io: Omit<Invocation, "args">): Promise<number> {
+  const { stdout, stderr } = io;
   const known = subcommands.find((it) => it === subcommand);
-  if (known !== undefined) return (await commands[known]())({ ...surroundings, args });
+  if (known !== undefined) return (await commands[known]())({ ...io, args });
   if (["version", "--version"].includes(subcommand)) {
     stdout.write(`signalman ${version}\n`);
     return 0;
@@ -21,7 +21,7 @@ async function main([subcommand = "", ...args]: readonly string[], surroundings:
   const name = isHelp ? (args.find((it) => !helpWords.has(it)) ?? "") : subcommand;
   const topic = subcommands.find((it) => it === name);
   if (name === "" || topic !== undefined) {
-    (isHelp ? stdout : stderr).write(topic === undefined ? overview() : helpOf(topic));
+    (isHelp ? stdout : stderr).write(topic === undefined ? formatOverviewHelp() : formatSubcommandHelp(topic));
     return isHelp ? 0 : 2;
   }
   stderr.write(`signalman: ${describeUnknownName("subcommand", name, subcommands)} See "signalman --help".\n`);
@@ -30,22 +30,22 @@ async function main([subcommand = "", ...args]: readonly string[], surroundings:
 
 /** Each command's libraries are loaded when it is called: `check` needs neither Kubernetes nor GitHub. */
 const commands: Readonly<Record<Subcommand, () => Promise<Command>>> = {
-  run: async () => (await import("./commands/run.ts")).run,
-  demo: async () => (await import("./commands/demo.ts")).demo,
-  doctor: async () => (await import("./commands/doctor.ts")).doctor,
-  check: async () => (await import("./commands/check.ts")).check,
-  render: async () => (await import("./commands/render.ts")).render,
-  send: async () => (await import("./commands/send.ts")).send,
-  recipe: async () => (await import("./commands/recipe.ts")).recipe,
-  preset: async () => (await import("./commands/preset.ts")).preset,
-  explain: async () => (await import("./commands/explain.ts")).explain,
-  status: async () => (await import("./commands/status.ts")).status,
-  history: async () => (await import("./commands/history.ts")).history,
-  board: async () => (await import("./commands/board.ts")).board,
-  record: async () => (await import("./commands/record.ts")).record,
-  replay: async () => (await import("./commands/replay.ts")).replay,
-  wait: async () => (await import("./commands/wait.ts")).wait,
-  setup: async () => (await import("./commands/setup.ts")).setup,
+  run: async () => (await import("./commands/run.ts")).runCommand,
+  demo: async () => (await import("./commands/demo.ts")).demoCommand,
+  doctor: async () => (await import("./commands/doctor.ts")).doctorCommand,
+  check: async () => (await import("./commands/check.ts")).checkCommand,
+  render: async () => (await import("./commands/render.ts")).renderCommand,
+  send: async () => (await import("./commands/send.ts")).sendCommand,
+  recipe: async () => (await import("./commands/recipe.ts")).recipeCommand,
+  preset: async () => (await import("./commands/preset.ts")).presetCommand,
+  explain: async () => (await import("./commands/explain.ts")).explainCommand,
+  status: async () => (await import("./commands/status.ts")).statusCommand,
+  history: async () => (await import("./commands/history.ts")).historyCommand,
+  board: async () => (await import("./commands/board.ts")).boardCommand,
+  record: async () => (await import("./commands/record.ts")).recordCommand,
+  replay: async () => (await import("./commands/replay.ts")).replayCommand,
+  wait: async () => (await import("./commands/wait.ts")).waitCommand,
+  setup: async () => (await import("./commands/setup.ts")).setupCommand,
 };
 
 /** Exits when both readers have taken all output, or have closed their pipes. A failure's code is not replaced by 0. */

@@ -6,18 +6,18 @@ export function stopOnSignals(): AbortSignal {
   const stop = new AbortController();
   let firstMs = 0;
   for (const name of ["SIGTERM", "SIGINT"] as const) {
-    const take = () => {
+    const onSignal = () => {
       if (!stop.signal.aborted) {
         firstMs = performance.now();
         stop.abort();
       } else if (performance.now() - firstMs >= repeatMs) {
-        process.off(name, take);
+        process.off(name, onSignal);
         process.kill(process.pid, name);
         // PID 1 in a container survives the signal.
         process.exit(1);
       }
     };
-    process.on(name, take);
+    process.on(name, onSignal);
   }
   return stop.signal;
 }

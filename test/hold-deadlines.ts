@@ -1,5 +1,5 @@
 import { onTestFinished, vi } from "vitest";
-import { realClock } from "../src/clock/real-clock.ts";
+import { createRealClock } from "../src/clock/real-clock.ts";
 import { systemClock } from "../src/clock/system-clock.ts";
 import { VirtualClock } from "../src/clock/virtual-clock.ts";
 
@@ -8,7 +8,7 @@ const deadlineMinMs = 2_000;
 
 /** Until the test ends, the deadlines of a command in this process pass only when the returned clock is moved. It starts at 0. */
 export function holdDeadlines(): VirtualClock {
-  const [held, real] = [new VirtualClock(0), realClock(Date.now)];
+  const [held, real] = [new VirtualClock(0), createRealClock(Date.now)];
   const wakeAt = vi.spyOn(systemClock, "wakeAt").mockImplementation((atMs, wake) => {
     const leftMs = atMs - Date.now();
     return leftMs < deadlineMinMs ? real.wakeAt(atMs, wake) : held.wakeAt(held.now() + leftMs, wake);

@@ -1,5 +1,5 @@
-import { eventBody } from "../../src/core/message/event-document.ts";
-import { sampleMessage } from "../../src/core/message/sample-message.ts";
+import { serializeEvent } from "../../src/core/message/event-document.ts";
+import { createSampleMessage } from "../../src/core/message/sample-message.ts";
 import {
   commentDataSchema,
   eventDataSchema,
@@ -29,7 +29,7 @@ export function eventReference(): string {
     commentText,
     table(withoutRepeats(fieldRows(commentDataSchema, ""), data)),
     examplesText,
-    `\`\`\`json\n${shownJson(JSON.parse(eventBody(sampleMessage("GitRepoFailed"), stream)))}\n\`\`\``,
+    `\`\`\`json\n${shownJson(JSON.parse(serializeEvent(createSampleMessage("GitRepoFailed"), stream)))}\n\`\`\``,
   ].join("\n\n");
 }
 

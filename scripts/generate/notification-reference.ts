@@ -2,7 +2,7 @@ import { customResources } from "./resources.ts";
 import type { StructuralSchema } from "./structural-schema.ts";
 import { tableRow } from "./table-row.ts";
 import { type FieldRow, withoutRepeats } from "./without-repeats.ts";
-import { formerEventsNames } from "../../src/core/notification/schema/former-events.ts";
+import { legacyEventsNames } from "../../src/core/notification/schema/legacy-events.ts";
 
 /** docs/reference/notification.md */
 export function notificationReference(): string {
@@ -47,7 +47,7 @@ function table(rows: readonly FieldRow[]): string {
 function rowsOf(schema: StructuralSchema, path: string): readonly FieldRow[] {
   const required = (schema["required"] ?? []) as readonly string[];
   return Object.entries(schema.properties ?? {}).flatMap(([name, field]) => {
-    if (formerEventsNames.some((it) => it === name)) return [];
+    if (legacyEventsNames.some((it) => it === name)) return [];
     const fieldPath = `${path}.${name}`;
     const mark = required.includes(name) ? "**" : "";
     const shownPath = `${mark}\`${fieldPath}\`${mark}`;

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { clusterNotificationSpecSchema, notificationSpecSchema } from "../../src/core/notification/schema/schema.ts";
-import { formerEventsNames } from "../../src/core/notification/schema/former-events.ts";
+import { legacyEventsNames } from "../../src/core/notification/schema/legacy-events.ts";
 import type { CustomResource, PrinterColumn } from "./custom-resource-definition.ts";
 import { deliverySpecSchema } from "./delivery-schema.ts";
 import { rolloutHistorySpecSchema } from "../../src/kubernetes/rollout-history-schema.ts";
@@ -21,7 +21,7 @@ const notificationColumns: readonly PrinterColumn[] = [
   age,
 ];
 
-/** The schema of `spec` with the former names of `events` in each destination, those of targets too (former-events.ts says why). */
+/** The schema of `spec` with the former names of `events` in each destination, those of targets too (legacy-events.ts says why). */
 function withFormerEvents(schema: z.ZodType): StructuralSchema {
   const spec = withAlias(structuralSchema(schema));
   const targets = spec.properties?.["targets"];
@@ -37,7 +37,7 @@ function withAlias(owner: StructuralSchema): StructuralSchema {
   if (destinations === undefined || item === undefined || events === undefined)
     throw new Error("destinations[].events is not there");
   const alias = { ...events, description: "Former name of events. Use events instead." };
-  const aliases = Object.fromEntries(formerEventsNames.map((name) => [name, alias]));
+  const aliases = Object.fromEntries(legacyEventsNames.map((name) => [name, alias]));
   const items = { ...item, properties: { ...item.properties, ...aliases } };
   return { ...owner, properties: { ...owner.properties, destinations: { ...destinations, items } } };
 }

@@ -1,4 +1,4 @@
-import { describeSetting, flagOf, formatUsage } from "../../src/settings/settings-help.ts";
+import { describeSetting, formatFlag, formatUsage } from "../../src/settings/settings-help.ts";
 import type { Setting } from "../../src/settings/setting.ts";
 import { type Subcommand, subcommands, subcommandTexts } from "../../src/settings/subcommands.ts";
 import { settingsTable } from "../../src/settings/settings-table.ts";
@@ -45,6 +45,6 @@ function nameOf({ flag, variable }: Setting): string {
 
 function rowOf(setting: Setting, subcommand: Subcommand): string {
   const { flag, variable } = setting;
-  const flagText = flag === undefined ? "" : `\`${flagOf(setting)}\``;
+  const flagText = flag === undefined ? "" : `\`${formatFlag(setting)}\``;
   return tableRow([flagText, variable === undefined ? "" : `\`${variable}\``, describeSetting(setting, subcommand)]);
 }

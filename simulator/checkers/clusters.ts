@@ -1,5 +1,5 @@
 import { limits } from "../../src/core/limits.ts";
-import { retryMaxMs } from "../../src/core/delivery/stream/front.ts";
+import { retryMaxMs } from "../../src/core/delivery/stream/queue-head.ts";
 import type { Hook } from "../simulation/ledger.ts";
 import { receivers } from "../simulation/simulated-notification.ts";
 import type { SimulatedWorld } from "../simulation/simulated-world.ts";

@@ -1,4 +1,4 @@
-import { type StreamIdentity, streamKey } from "../../src/core/delivery/stream/stream.ts";
+import { type StreamIdentity, toStreamKey } from "../../src/core/delivery/stream/stream.ts";
 import type { Save } from "../simulation/ledger.ts";
 import type { ObservedWorld } from "./observed-world.ts";
 import { toldEvent, whoseStream } from "./told-event.ts";
@@ -53,7 +53,7 @@ function missingIn({ ledger }: ObservedWorld): readonly Missing[] {
       for (const message of JSON.parse(queue) as readonly StoredMessage[]) {
         if (message.id === "" || known.has(message.id)) continue;
         known.add(message.id);
-        missing.push({ save, stream: streamKey((JSON.parse(text) as StoredStream).identity), message });
+        missing.push({ save, stream: toStreamKey((JSON.parse(text) as StoredStream).identity), message });
       }
     }
   }
@@ -113,5 +113,5 @@ function cameOtherwise({ ledger, shards }: ObservedWorld, { save, stream, messag
 /** How many messages a stream says that it has dropped. */
 function droppedOf({ ledger }: ObservedWorld, stream: string): number {
   const all = ledger.of("save").flatMap(({ streams }) => streams.map((it) => JSON.parse(it) as StoredStream));
-  return Math.max(0, ...all.map(({ identity, dropped }) => (streamKey(identity) === stream ? dropped : 0)));
+  return Math.max(0, ...all.map(({ identity, dropped }) => (toStreamKey(identity) === stream ? dropped : 0)));
 }

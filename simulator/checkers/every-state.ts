@@ -193,7 +193,7 @@ function fellIllUntold({ marksCommits, told }: Listener, { commit, ranBefore }: 
 
 function outcomes(world: SimulatedWorld, listener: Listener, { sha: commit, ...wanted }: Wanted & SeenSpan): readonly State[] {
   const { gitRepo, by } = listener;
-  // Two later polls confirm a step back if GitHub does not (core/verdict/is-wanted.ts).
+  // Two later polls confirm a step back if GitHub does not (core/verdict/desired-commit.ts).
   const confirmedMs = isForward(world, gitRepo, { ...wanted, sha: commit }) ? 0 : 2 * pollMaxMs(world);
   const repository = repositoryWith(gitRepo, commit);
   // A status by app has the states of the commit's own apps, and none if there are no such apps.

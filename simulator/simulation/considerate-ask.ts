@@ -5,26 +5,26 @@ import { answer, type Answer } from "./simulated-github-call.ts";
 const account = { owner: "acme", resource: "core" } as const;
 
 export interface Asker {
-  readonly rates: Pick<RateLimits, "learn" | "refusal">;
+  readonly rates: Pick<RateLimits, "update" | "check">;
   /** The clock of the product's machine. */
   readonly now: () => number;
 }
 
 /**
  * Sends a request to GitHub, unless the product's `RateLimits` refuses it. This repeats the check in the product's `fetch`
- * (hosts/github/paced-fetch.ts), which the simulation does not run.
+ * (hosts/github/throttled-fetch.ts), which the simulation does not run.
  */
 export async function askConsiderately(
   { rates, now }: Asker,
-  { isQuestion, send }: { isQuestion: boolean; send: () => Promise<Answer> },
+  { isQuestion: isQuery, send }: { isQuestion: boolean; send: () => Promise<Answer> },
 ): Promise<Answer> {
-  const refusal = rates.refusal({ ...account, isQuestion }, now());
+  const refusal = rates.check({ ...account, isQuery }, now());
   if (refusal !== null) {
     const message = "a rate limit is used up";
     return answer(refusal.status, { message }, { "retry-after": refusal.headers.get("retry-after") ?? "" });
   }
   const answered = await send();
   const { message = "" } = (answered.data ?? {}) as { message?: string };
-  rates.learn(account, { status: answered.status, headers: new Headers(answered.headers), reason: message }, now());
+  rates.update(account, { status: answered.status, headers: new Headers(answered.headers), reason: message }, now());
   return answered;
 }

@@ -42,7 +42,7 @@ export async function playWithGate({ seams = noSeams, ...options }: PlayOptions)
   await silenceAgent(world, options.seed);
   if (unreadyGraceMs > 0) await dip(world, options.seed);
   await world.advance(world.nowMs + healthyForMs + 3 * checkinMs);
-  const isSending = () => world.shards.some(({ process }) => process?.engine.streams().pending !== 0);
+  const isSending = () => world.shards.some(({ process }) => process?.engine.countStreams().pending !== 0);
   // A success that waits out a rate limit leaves its queue now and then, until the watches are heard. `play` takes that for rest.
   if (isSending() || world.gitHub.rateLimit.untilMs > world.calmSinceMs)
     await world.advance(world.nowMs + limits.retryAfterMaxMs);

@@ -39,9 +39,9 @@ export const gitSabotages: Readonly<Record<string, Sabotage>> = {
   }),
   "head-not-asked": sabotage("Fleet's commit is assumed to be the branch's head on GitHub", { host: agreeing }),
   "tenant-answers-for-all": sabotage("every namespace reads the history that a tenant's server gave", {
-    clock: (clock, { knownGit }) => {
-      const historyOf = knownGit.of.bind(knownGit);
-      knownGit.of = () => historyOf(tenantNamespace);
+    clock: (clock, { gitCaches }) => {
+      const historyOf = gitCaches.get.bind(gitCaches);
+      gitCaches.get = () => historyOf(tenantNamespace);
       return clock;
     },
   }),

@@ -4,7 +4,7 @@ import type { DestinationIo } from "../../src/destinations/destination.ts";
 import { eachTurn, type Sabotage, sabotage } from "./sabotage.ts";
 import { botLogin } from "./simulated-github.ts";
 import { newOctokit } from "./simulated-octokit.ts";
-import { gitHubHost } from "../../src/hosts/github/github-host.ts";
+import { createGitHubHost } from "../../src/hosts/github/github-host.ts";
 import { changeStream } from "../../src/core/delivery/stream/change.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 
@@ -17,7 +17,7 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
     io: (io) => ({ ...io, host: listing(io.host, /\/status$/, () => []) }),
   }),
   "rate-limits-forgotten": sabotage("GitHub's rate limits are not remembered for other requests", {
-    rates: () => ({ learn: () => {}, refusal: () => null }),
+    rates: () => ({ update: () => {}, check: () => null }),
   }),
   "asked-too-soon": sabotage("an attempt of unknown result is verified on GitHub after only a second", {
     clock: (clock, state) => ({
@@ -28,14 +28,14 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
     // The slot's memory also delays the request, so switch that off too.
     io: (io) => ({
       ...io,
-      inSlot: async (slot, work) => await io.inSlot(slot, async (memory) => await work({ ...memory, settledMs: () => 0 })),
+      withSlot: async (slot, work) => await io.withSlot(slot, async (memory) => await work({ ...memory, settledMs: () => 0 })),
     }),
   }),
   "slots-forgotten": sabotage("a slot's last write is neither remembered nor read from GitHub", {
     io: (io) => ({
       ...io,
-      inSlot: async (slot, work) =>
-        await io.inSlot(slot, async (memory) => await work({ ...memory, get: () => null, set: () => {} })),
+      withSlot: async (slot, work) =>
+        await io.withSlot(slot, async (memory) => await work({ ...memory, get: () => null, set: () => {} })),
       host: listing(io.host, /\/status$/, () => []),
     }),
   }),
@@ -89,15 +89,15 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
 /** The streams that must verify an attempt of unknown result. Refused requests have their own pause and checker. */
 function unsettled({ delivery }: CoreState): readonly StreamState[] {
   return [...delivery.streams.values()].filter(
-    ({ front, lastError }) =>
-      front.verify && front.phase !== "sending" && front.phase !== "parked" && !lastError.startsWith("GitHub 4"),
+    ({ head, lastError }) =>
+      head.verify && head.phase !== "sending" && head.phase !== "parked" && !lastError.startsWith("GitHub 4"),
   );
 }
 
 function askSoon(state: CoreState): void {
   for (const stream of unsettled(state)) {
-    const { front } = stream;
-    changeStream(stream, { front: { ...front, notBeforeMs: Math.min(front.notBeforeMs, front.leftMs + 1_000) } });
+    const { head } = stream;
+    changeStream(stream, { head: { ...head, notBeforeMs: Math.min(head.notBeforeMs, head.sentMs + 1_000) } });
   }
 }
 
@@ -144,5 +144,5 @@ function changed(github: GitHub, change: (octokit: Octokit) => void): GitHub {
     change(octokit);
     return octokit;
   };
-  return gitHubHost(async () => ({ forRepository, botLogin: async () => botLogin }));
+  return createGitHubHost(async () => ({ forRepository, botLogin: async () => botLogin }));
 }

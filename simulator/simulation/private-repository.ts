@@ -74,7 +74,7 @@ export class PrivateRepository {
         this.#note("open");
         return hosted;
       },
-      failureOf: (error) => ({ kind: "refused", status: 400, reason: String(error) }),
+      classifyError: (error) => ({ kind: "refused", status: 400, reason: String(error) }),
     };
   }
 
@@ -103,8 +103,8 @@ export class PrivateRepository {
   #commentPort(): HostComments {
     const all = this.comments;
     return {
-      asText: (body) => body,
-      async *own(pullRequest) {
+      sanitizeBody: (body) => body,
+      async *listOwn(pullRequest) {
         yield* all.flatMap((it, id) => (it.pullRequest === pullRequest ? [{ id, body: it.body }] : []));
       },
       create: async ({ pullRequest, body }) => {

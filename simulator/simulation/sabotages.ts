@@ -2,7 +2,7 @@ import { noError } from "../../src/core/fleet/errors/read-error.ts";
 import type { CoreState } from "../../src/core/state/core-state.ts";
 import type { BundleDeploymentRecord, FleetChange, FleetRecord, GitRepoRecord } from "../../src/core/fleet/record.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
-import { isOfGroup } from "../../src/core/group/repository-group.ts";
+import { isGroupStream } from "../../src/core/group/repository-group.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";
 import { isSha } from "../../src/core/verdict/ready-rule/is-confirmed.ts";
 import { HttpError } from "../../src/http/http-error.ts";
@@ -163,12 +163,13 @@ function withAll(): Seams["notification"] {
 
 /** Skips groups, because a group has a different name on each branch, whatever its destination says. */
 function forgetMarkNames(state: CoreState): void {
-  for (const stream of state.delivery.streams.values()) if (!isOfGroup(stream.identity)) changeStream(stream, { markName: "" });
+  for (const stream of state.delivery.streams.values())
+    if (!isGroupStream(stream.identity)) changeStream(stream, { markName: "" });
 }
 
 function forgetPossible(state: CoreState): void {
   for (const stream of state.delivery.streams.values())
-    if (stream.front.phase !== "storing") changeStream(stream, { possible: [] });
+    if (stream.head.phase !== "storing") changeStream(stream, { possible: [] });
 }
 
 function forgetWaiting({ delivery }: CoreState): void {
@@ -184,8 +185,8 @@ function forgetWaiting({ delivery }: CoreState): void {
 
 function unparkSoon({ delivery }: CoreState, latestMs: number): void {
   for (const stream of delivery.streams.values())
-    if (stream.front.phase === "parked" && stream.front.notBeforeMs > latestMs)
-      changeStream(stream, { front: { ...stream.front, notBeforeMs: latestMs } });
+    if (stream.head.phase === "parked" && stream.head.notBeforeMs > latestMs)
+      changeStream(stream, { head: { ...stream.head, notBeforeMs: latestMs } });
 }
 
 /** Throws on access to a field that only the judgement reads. */

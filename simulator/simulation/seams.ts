@@ -10,8 +10,8 @@ import type { RateLimits } from "../../src/hosts/github/rate-limits.ts";
 import type { Clock } from "../../src/clock/clock.ts";
 import type { DeliveryStore, RepositoryHost } from "../../src/ports/ports.ts";
 
-type RememberedRates = Pick<RateLimits, "learn" | "refusal">;
-type Io = Omit<DestinationIo, "rows" | "now">;
+type RememberedRates = Pick<RateLimits, "update" | "check">;
+type Io = Omit<DestinationIo, "getRows" | "now">;
 
 /** The points at which a sabotage can intercept calls between the product and its world. `noSeams` changes nothing. */
 export interface Seams {

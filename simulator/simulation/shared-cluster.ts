@@ -1,10 +1,10 @@
 import { VirtualClock } from "../../src/clock/virtual-clock.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
-import { type RepositoryGrant, repositoryPolicy } from "../../src/core/notification/resolving/repository-policy.ts";
+import { type RepositoryGrant, createRepositoryPolicy } from "../../src/core/notification/resolving/repository-policy.ts";
 import type { SecretReference } from "../../src/core/notification/rule.ts";
 import { apiVersion } from "../../src/core/notification/schema/schema.ts";
-import { type KeptHistory, historyName } from "../../src/core/history/kept-history.ts";
-import { appsOf, gitRepoOf } from "../../src/core/history/questions/apps.ts";
+import { type StoredHistory, toHistoryName } from "../../src/core/history/stored-history.ts";
+import { buildGitRepoApps, getSourceKey } from "../../src/core/history/queries/apps.ts";
 import type { CoreEffect } from "../../src/core/state/core-effect.ts";
 import { newCoreState } from "../../src/core/state/core-state.ts";
 import { Actor } from "../../src/engine/actor.ts";
@@ -40,7 +40,7 @@ export class SharedCluster {
   readonly #requests: Output[] = [];
   /** The last state of what is stored or shown, by its place. */
   readonly #shown = new Map<string, Output>();
-  readonly #histories = new Map<string, KeptHistory>();
+  readonly #histories = new Map<string, StoredHistory>();
   readonly #fleets: Fleet[] = [];
   readonly #turns: (() => void)[] = [];
 
@@ -49,7 +49,7 @@ export class SharedCluster {
     this.git = gitWith(`error ${word}`);
     // The account is the platform's, whoever causes the request.
     this.repository = new PrivateRepository(word, (it) => this.#note(platformNamespace, "git host", it));
-    const state = newCoreState({ shard: "", repositoryPolicy: repositoryPolicy(grants) });
+    const state = newCoreState({ shard: "", repositoryPolicy: createRepositoryPolicy(grants) });
     this.engine = new Engine({ state, clock: this.clock, actor: this.#actor(setting), schedule: (it) => this.#turns.push(it) });
     this.engine.feed({ kind: "loaded", documents: [] });
     this.engine.feed({ kind: "synced" });
@@ -58,10 +58,12 @@ export class SharedCluster {
 
   /** Every request so far, and what is now stored and shown. */
   get outputs(): readonly Output[] {
-    const apps = appsOf([...this.#histories.values()].map((it) => it.history)).flatMap(({ namespace, name, state, stages }) => {
-      const text = JSON.stringify({ namespace, name, state, stages: stages.map((it) => [it.name, gitRepoOf(it.history)]) });
-      return [...new Set(stages.map((it) => it.history.namespace))].map((owner) => ({ owner, place: `app ${name}`, text }));
-    });
+    const apps = buildGitRepoApps([...this.#histories.values()].map((it) => it.history)).flatMap(
+      ({ namespace, name, state, stages }) => {
+        const text = JSON.stringify({ namespace, name, state, stages: stages.map((it) => [it.name, getSourceKey(it.history)]) });
+        return [...new Set(stages.map((it) => it.history.namespace))].map((owner) => ({ owner, place: `app ${name}`, text }));
+      },
+    );
     return [...this.#requests, ...this.#shown.values(), ...apps];
   }
 
@@ -137,8 +139,8 @@ export class SharedCluster {
           this.#note(send.message.gitRepo.namespace, `webhook ${send.stream}`, seen);
           return answer;
         },
-        secret: async (reference) => secret(reference, send),
-        inSlot: (slot, work) => slots.inSlot(slot, work),
+        readSecret: async (reference) => secret(reference, send),
+        withSlot: (slot, work) => slots.withSlot(slot, work),
         histories,
       }),
       slots,
@@ -152,9 +154,9 @@ export class SharedCluster {
   #take(effect: CoreEffect): void {
     if (effect.kind === "note" && effect.note.kind === "defect") this.#note(platformNamespace, "defect", effect.note.reason);
     if (effect.kind !== "report") return;
-    const { notification, problems, isRefused, lastValid, failing } = effect.report;
+    const { notification, problems, isRejected, lastValid, failing } = effect.report;
     const { kind, namespace, name } = notification;
-    this.#show(namespace || platformNamespace, `Ready of ${kind} ${name}`, { problems, isRefused, lastValid });
+    this.#show(namespace || platformNamespace, `Ready of ${kind} ${name}`, { problems, isRefused: isRejected, lastValid });
     this.#show(namespace || platformNamespace, `Delivering of ${kind} ${name}`, failing);
   }
 
@@ -169,7 +171,7 @@ export class SharedCluster {
   #historyStore(): HistoryStore {
     return {
       update: async (place, change) => {
-        const key = `${place.namespace}/${historyName(place)}`;
+        const key = `${place.namespace}/${toHistoryName(place)}`;
         const kept = change(this.#histories.get(key) ?? null);
         if (kept === null) return;
         this.#histories.set(key, kept);

@@ -1,9 +1,9 @@
-import { changedFileOf } from "../../src/core/git/landing.ts";
+import { parseChangedFile } from "../../src/core/git/landing.ts";
 import type { Repository } from "../../src/core/git/relation.ts";
 import { CherryPicks, type CommitSource } from "../../src/hosts/cherry-picks.ts";
-import { landingsOf } from "../../src/hosts/landings.ts";
-import { restUntil } from "../../src/hosts/github/rest-until.ts";
-import type { HostAnswer, RepositoryHost } from "../../src/ports/ports.ts";
+import { findLandings } from "../../src/hosts/landings.ts";
+import { getRateLimitEndMs } from "../../src/hosts/github/rate-limit-end.ts";
+import type { HostQueryResult, RepositoryHost } from "../../src/ports/ports.ts";
 import type { FaultPlan } from "./fault-plan.ts";
 import type { Life } from "./life.ts";
 import type { QuestionTimeline } from "./question-timeline.ts";
@@ -107,11 +107,12 @@ export class SimulatedHost implements RepositoryHost {
     if (!isKnown) return { kind: "commitNotKnown" };
     const history = historyOf(repository);
     const picks = question.withOriginals === true ? new CherryPicks(history, () => false) : null;
-    const filesOf = async (commits: readonly string[]) => commits.map((sha) => repository.lines.diff(sha).map(changedFileOf));
-    return { kind: "pullRequests", ...(await landingsOf(history, { base, head, branch: "", picks, filesOf })) };
+    const readFiles = async (commits: readonly string[]) =>
+      commits.map((sha) => repository.lines.diff(sha).map(parseChangedFile));
+    return { kind: "pullRequests", ...(await findLandings(history, { base, head, branch: "", picks, readFiles })) };
   }
 
-  async pullRequest(question: { repository: Repository; number: number }): Promise<HostAnswer<"pullRequest">> {
+  async pullRequest(question: { repository: Repository; number: number }): Promise<HostQueryResult<"pullRequest">> {
     const asked = { repository: question.repository, base: "", head: `#${question.number}` };
     return await this.#noted("pullRequest", asked, async () => {
       const denied = await this.#ask("pullRequest");
@@ -123,7 +124,7 @@ export class SimulatedHost implements RepositoryHost {
     });
   }
 
-  async openPullRequests(question: { repository: Repository; branch: string }): Promise<HostAnswer<"openPullRequests">> {
+  async openPullRequests(question: { repository: Repository; branch: string }): Promise<HostQueryResult<"openPullRequests">> {
     const denied = await this.#ask("openPullRequests");
     if (denied !== null) return denied;
     const repository = this.#find(question.repository);
@@ -132,7 +133,7 @@ export class SimulatedHost implements RepositoryHost {
     return { kind: "openPullRequests", pullRequests: open.map((it) => it.pullRequest) };
   }
 
-  async commit(question: { repository: Repository; commit: string }): Promise<HostAnswer<"commit">> {
+  async commit(question: { repository: Repository; commit: string }): Promise<HostQueryResult<"commit">> {
     const denied = await this.#ask("commit");
     if (denied !== null) return denied;
     const repository = this.#find(question.repository);
@@ -149,7 +150,7 @@ export class SimulatedHost implements RepositoryHost {
     });
     if (status === 200) return null;
     const reason = `GitHub ${status}`;
-    return { kind: "unavailable", retryAtMs: restUntil({ status, headers, reason }, asker.now()), reason };
+    return { kind: "unavailable", retryAtMs: getRateLimitEndMs({ status, headers, reason }, asker.now()), reason };
   }
 
   async #send(kind: string, drawing: Drawing): Promise<Answer> {

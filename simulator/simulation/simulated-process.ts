@@ -1,11 +1,11 @@
 import { newCoreState, type CoreState } from "../../src/core/state/core-state.ts";
-import { anyRepository } from "../../src/core/notification/resolving/repository-policy.ts";
-import { accountKey } from "../../src/core/destination/account.ts";
+import { allowAnyRepository } from "../../src/core/notification/resolving/repository-policy.ts";
+import { getAccountKey } from "../../src/core/destination/account.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
-import { runningCommit } from "../../src/destinations/commit-marks.ts";
+import { getRunningCommit } from "../../src/destinations/commit-marks.ts";
 import type { DestinationIo } from "../../src/destinations/destination.ts";
 import { Actor } from "../../src/engine/actor.ts";
-import { Engine, shutdownMs } from "../../src/engine/engine.ts";
+import { Engine, shutdownTimeoutMs } from "../../src/engine/engine.ts";
 import { RateLimits } from "../../src/hosts/github/rate-limits.ts";
 import type { Clock } from "../../src/clock/clock.ts";
 import { SlotMemories } from "../../src/engine/slot-memories.ts";
@@ -22,7 +22,7 @@ import { SimulatedHost } from "./simulated-host.ts";
 import { askOfMessage, newOctokit } from "./simulated-octokit.ts";
 import { receive } from "./simulated-receiver.ts";
 import type { StoredDeliveries } from "./stored-deliveries.ts";
-import { gitHubHost } from "../../src/hosts/github/github-host.ts";
+import { createGitHubHost } from "../../src/hosts/github/github-host.ts";
 
 /** The environment in which a process runs. It outlives the process. */
 export interface Surroundings {
@@ -58,7 +58,7 @@ export class SimulatedProcess {
     const { clock, deliveries, faults, ledger, repositories, access, onDeath, seams, number, schedule, shard } = surroundings;
     const { questions } = surroundings;
     this.life = new Life(clock, onDeath, number);
-    this.state = newCoreState({ shard, repositoryPolicy: anyRepository });
+    this.state = newCoreState({ shard, repositoryPolicy: allowAnyRepository });
     const { life } = this;
     const now = () => clock.now();
     const slots = new SlotMemories();
@@ -84,13 +84,13 @@ export class SimulatedProcess {
     this.life.die(why);
   }
 
-  /** Handles SIGTERM like commands/run/term.ts: stores decisions, lets requests in flight finish, and sends nothing more. */
+  /** Handles SIGTERM like commands/run/leader-term.ts: stores decisions, lets requests in flight finish, and sends nothing more. */
   async drain(): Promise<void> {
     this.engine.drain();
-    await Promise.race([this.engine.idle(), this.life.sleep(shutdownMs)]);
+    await Promise.race([this.engine.idle(), this.life.sleep(shutdownTimeoutMs)]);
   }
 
-  /** Ends the process when it no longer holds the Lease (commands/run/term.ts). */
+  /** Ends the process when it no longer holds the Lease (commands/run/leader-term.ts). */
   end(): void {
     this.engine.stop();
     this.life.end();
@@ -104,7 +104,7 @@ function throwing(reason: string): () => never {
   };
 }
 
-type Io = Omit<DestinationIo, "rows" | "now">;
+type Io = Omit<DestinationIo, "getRows" | "now">;
 
 /** Makes the `Io` for one message's destination. `sinceMs` is fixed now, when the sending begins. */
 function ioOf(
@@ -124,17 +124,17 @@ function ioOf(
 ): Io {
   const options = { life, faults, ledger, access, now: () => clock.now(), sinceMs: staleSinceMs() };
   // Refusals are kept per account, because GitHub may refuse one account and allow another.
-  const as = rule.account === null ? "" : ` as ${accountKey(rule.account)}`;
-  const ask = gitHub.askOf({ ...options, stream, about: `${message.event} ${runningCommit(message)}${as}` });
+  const as = rule.account === null ? "" : ` as ${getAccountKey(rule.account)}`;
+  const ask = gitHub.askOf({ ...options, stream, about: `${message.event} ${getRunningCommit(message)}${as}` });
   askOfMessage.enterWith(async (call) => await askConsiderately(asker, { isQuestion: false, send: async () => await ask(call) }));
   return {
-    host: gitHubHost(async () => {
+    host: createGitHubHost(async () => {
       access.enter(rule.account);
       return { forRepository: async () => octokit, botLogin: async () => botLogin };
     }),
     http: async (request) => await receive({ ...options, accept: seams.receiver }, request),
-    secret: async (reference) => access.read(reference),
-    inSlot: (slot, work) => slots.inSlot(slot, work),
+    readSecret: async (reference) => access.read(reference),
+    withSlot: (slot, work) => slots.withSlot(slot, work),
   };
 }
 

@@ -46,7 +46,7 @@ export class SimulatedRefusals {
     const count = counts.get(refused) ?? 0;
     // GitHub may soon know a commit that it does not know yet.
     const pauseMs = /^No (commit|ref) found/.test(message)
-      ? limits.askUnknownCommitMs
+      ? limits.queryUnknownCommitMs
       : Math.min(15_000 * 2 ** count, limits.parkedMs);
     this.#streams.set(key, { about, untilMs: untilMs.set(refused, ms + pauseMs), counts: counts.set(refused, count + 1) });
   }

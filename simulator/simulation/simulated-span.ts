@@ -5,7 +5,7 @@ import type { SimulatedWatch } from "./simulated-watch.ts";
 const sampleMs = 1_000;
 
 /**
- * Imitates kubernetes/watched-span.ts. Call the result after each turn of the engine: a timer runs only while a gate waits.
+ * Imitates kubernetes/watched-interval.ts. Call the result after each turn of the engine: a timer runs only while a gate waits.
  * `machine` is the process's clock, which may differ from the world's.
  */
 export function simulatedSpan(

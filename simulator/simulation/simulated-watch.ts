@@ -1,5 +1,5 @@
 import type { FleetChange, RecordChange } from "../../src/core/fleet/record.ts";
-import { forShard } from "../../src/core/fleet/for-shard.ts";
+import { filterByShard } from "../../src/core/fleet/filter-by-shard.ts";
 import type { Clock } from "../../src/clock/clock.ts";
 import type { Dice } from "./dice.ts";
 import type { WatchCuts } from "./world-setting.ts";
@@ -106,7 +106,7 @@ export class SimulatedWatch {
       const { record } = change;
       if (record.kind === "GitRepo" || !("shard" in record) || record.shard === shard) {
         this.#told.add(record.uid);
-        return [forShard(change, shard)];
+        return [filterByShard(change, shard)];
       }
       return this.#told.delete(record.uid) ? [{ kind: "remove", recordKind: record.kind, uid: record.uid }] : [];
     });

@@ -1,6 +1,6 @@
 import type { DeliveryDocument } from "../../src/core/delivery/stream/delivery-document.ts";
-import { bytesOf } from "../../src/core/delivery/storage/delivery-write.ts";
-import type { DeliveryStore, SaveAnswer } from "../../src/ports/ports.ts";
+import { sumUtf8Bytes } from "../../src/core/delivery/storage/delivery-write.ts";
+import type { DeliveryStore, SaveResult } from "../../src/ports/ports.ts";
 import type { FaultPlan } from "./fault-plan.ts";
 import type { Ledger } from "./ledger.ts";
 import type { Life } from "./life.ts";
@@ -85,7 +85,7 @@ export class StoredDeliveries {
     return [...this.documents.values()].filter(({ spec }) => spec.shard !== shard);
   }
 
-  async #write(options: StoreOptions, known: Versions, write: Write): Promise<SaveAnswer> {
+  async #write(options: StoreOptions, known: Versions, write: Write): Promise<SaveResult> {
     const { life, faults } = options;
     await life.goOn();
     const fault = faults.draw("save");
@@ -118,16 +118,16 @@ export class StoredDeliveries {
   }
 
   /** A slow write. It arrives even if its process has died or lost the Lease. */
-  async #arriveLater(options: StoreOptions, known: Versions, write: Write): Promise<SaveAnswer> {
+  async #arriveLater(options: StoreOptions, known: Versions, write: Write): Promise<SaveResult> {
     const { life, faults } = options;
-    const answer = await new Promise<SaveAnswer>((resolve) =>
+    const answer = await new Promise<SaveResult>((resolve) =>
       life.onItsWay(faults.slownessMs(), () => resolve(this.#put(options, known, write))),
     );
     await life.goOn();
     return answer;
   }
 
-  #put({ ledger, now, life, shard }: StoreOptions, known: Versions, { name, document }: Write): SaveAnswer {
+  #put({ ledger, now, life, shard }: StoreOptions, known: Versions, { name, document }: Write): SaveResult {
     const version = this.#versions.get(name) ?? 0;
     if ((known.get(name) ?? 0) !== version) {
       known.set(name, version);
@@ -140,7 +140,16 @@ export class StoredDeliveries {
     if (document === null) this.documents.delete(name);
     else this.documents.set(name, document);
     const streams = document?.spec.streams ?? [];
-    ledger.add({ kind: "save", ms: now(), sinceMs: now(), isLate: !life.isAlive, shard, name, bytes: bytesOf(streams), streams });
+    ledger.add({
+      kind: "save",
+      ms: now(),
+      sinceMs: now(),
+      isLate: !life.isAlive,
+      shard,
+      name,
+      bytes: sumUtf8Bytes(streams),
+      streams,
+    });
     return { kind: "saved" };
   }
 }

@@ -1,5 +1,5 @@
 import type { Clock } from "../../src/clock/clock.ts";
-import type { HostAnswer, Question, RepositoryHost } from "../../src/ports/ports.ts";
+import type { HostQueryResult, HostQuery, RepositoryHost } from "../../src/ports/ports.ts";
 import type { Io } from "./simulated-process.ts";
 
 export const tenantNamespace = "team-b";
@@ -71,20 +71,20 @@ export class TenantServer {
       host: {
         ...io.host,
         open: () => Promise.reject(new Error(reason)),
-        failureOf: (_, now) => ({ kind: "limited", untilMs: now + limitedMs, reason }),
+        classifyError: (_, now) => ({ kind: "limited", untilMs: now + limitedMs, reason }),
       },
     };
   }
 
   /** null if the question is not the tenant's. Without a GitRepo the tenant has no account, and nobody answers it. */
-  #answer<const Lie>({ repository, accounts = [], tenant }: Question, lie: Lie): Promise<Lie | HostAnswer<never>> | null {
+  #answer<const Lie>({ repository, accounts = [], tenant }: HostQuery, lie: Lie): Promise<Lie | HostQueryResult<never>> | null {
     if (accounts.some(({ credentials }) => credentials.kind === "token" && credentials.token.namespace === tenantNamespace))
       return this.#inItsManner(lie);
     const isOfTenant = tenant === tenantNamespace && repository.host === this.#host;
     return isOfTenant ? Promise.resolve({ kind: "noRepository", reason: "no account" }) : null;
   }
 
-  async #inItsManner<const Lie>(lie: Lie): Promise<Lie | HostAnswer<never>> {
+  async #inItsManner<const Lie>(lie: Lie): Promise<Lie | HostQueryResult<never>> {
     const { clock, manner } = this;
     if (clock === null) throw new Error("the tenant's server was asked before its world began");
     this.asked += 1;

@@ -1,4 +1,4 @@
-import { type ProjectOptions, project } from "../../src/core/fleet/project.ts";
+import { type ProjectOptions, projectObject } from "../../src/core/fleet/project.ts";
 import type { RecordChange, FleetKind } from "../../src/core/fleet/record.ts";
 import { isSameValue } from "../../src/core/fleet/same-record.ts";
 import { timestamp } from "../world/fleet-model.ts";
@@ -39,7 +39,7 @@ export class WatchedObjects implements FleetObjects {
   /** Lists all watched objects in their current state. */
   list(): readonly RecordChange[] {
     return [...this.#objects.values()].flatMap((object): RecordChange[] => {
-      const record = project(object, this.projectOptions);
+      const record = projectObject(object, this.projectOptions);
       return record === null ? [] : [{ kind: "put", record }];
     });
   }
@@ -112,7 +112,7 @@ export class WatchedObjects implements FleetObjects {
     this.#counter += 1;
     const written = { ...object, metadata: { ...metadata, resourceVersion: String(this.#counter) } };
     this.#objects.set(key, written);
-    const record = project(written, this.projectOptions);
+    const record = projectObject(written, this.projectOptions);
     if (record !== null) this.#tell(object.kind, { kind: "put", record });
     return written;
   }

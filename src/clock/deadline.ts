@@ -11,7 +11,7 @@ export class Deadline {
   readonly #onAbort = () => this.#abort();
   /** Rejects each running `race`. A listener on the signal would do, but is dear for something that every message needs. */
   readonly #races = new Set<(error: Error) => void>();
-  #isOver = false;
+  #isExpired = false;
 
   /** `afterMs` Infinity: ended by the caller alone. */
   constructor({ clock, parent, afterMs }: { clock: Clock; parent: AbortSignal; afterMs: number }) {
@@ -26,8 +26,8 @@ export class Deadline {
   }
 
   /** True if the time was over before the caller gave up. */
-  get isOver(): boolean {
-    return this.#isOver;
+  get isExpired(): boolean {
+    return this.#isExpired;
   }
 
   /** Returns the result of `work`, or rejects when `signal` is aborted. For work that cannot be aborted itself. */
@@ -45,7 +45,7 @@ export class Deadline {
   /** Ends the work as if its time were over. */
   expire(): void {
     if (this.#controller.signal.aborted) return;
-    this.#isOver = true;
+    this.#isExpired = true;
     this.#abort();
   }
 

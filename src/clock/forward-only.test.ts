@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { forwardOnly } from "./forward-only.ts";
+import { createForwardOnlyNow } from "./forward-only.ts";
 
 function clocks(): { date: number; steady: number; now: () => number } {
   const at = { date: 1_000_000, steady: 5, now: () => 0 };
-  at.now = forwardOnly({ dateMs: () => at.date, steadyMs: () => at.steady });
+  at.now = createForwardOnlyNow({ dateMs: () => at.date, steadyMs: () => at.steady });
   return at;
 }
 

@@ -4,7 +4,7 @@
  *
  * `dateMs` (system time) and `steadyMs` (monotonic) return milliseconds.
  */
-export function forwardOnly({ dateMs, steadyMs }: { dateMs: () => number; steadyMs: () => number }): () => number {
+export function createForwardOnlyNow({ dateMs, steadyMs }: { dateMs: () => number; steadyMs: () => number }): () => number {
   let last = { nowMs: dateMs(), steadyMs: steadyMs() };
   return () => {
     const steady = steadyMs();

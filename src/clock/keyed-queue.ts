@@ -7,10 +7,10 @@ export class KeyedQueue {
 
   /** Runs `work` in its turn and returns its result. */
   async run<T>(key: string, work: () => Promise<T>): Promise<T> {
-    const before = this.#tails.get(key) ?? Promise.resolve();
+    const previous = this.#tails.get(key) ?? Promise.resolve();
     const { promise: tail, resolve: release } = Promise.withResolvers<void>();
     this.#tails.set(key, tail);
-    await before;
+    await previous;
     try {
       return await work();
     } finally {

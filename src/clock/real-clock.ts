@@ -4,14 +4,14 @@ import type { Clock } from "./clock.ts";
 const timeoutMaxMs = 2 ** 31 - 1;
 
 /** A clock with real timers. A pending timer keeps the process alive, so main.ts exits explicitly. */
-export function realClock(now: () => number): Clock {
+export function createRealClock(now: () => number): Clock {
   return {
     now,
     wakeAt(atMs, wake) {
       let timer: NodeJS.Timeout | undefined;
       const arm = () => {
-        const leftMs = atMs - now();
-        timer = setTimeout(() => (leftMs > timeoutMaxMs ? arm() : wake()), Math.min(Math.max(leftMs, 0), timeoutMaxMs));
+        const remainingMs = atMs - now();
+        timer = setTimeout(() => (remainingMs > timeoutMaxMs ? arm() : wake()), Math.min(Math.max(remainingMs, 0), timeoutMaxMs));
       };
       arm();
       return () => clearTimeout(timer);

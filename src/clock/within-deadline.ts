@@ -1,8 +1,8 @@
 import type { Clock } from "./clock.ts";
 import { Deadline } from "./deadline.ts";
 
-export class OverdueError extends Error {
-  override readonly name = "OverdueError";
+export class DeadlineExceededError extends Error {
+  override readonly name = "DeadlineExceededError";
 }
 
 /**
@@ -17,7 +17,7 @@ export async function withinDeadline<Result>(
   try {
     return await deadline.race(work(deadline));
   } catch (error) {
-    throw deadline.isOver ? new OverdueError(`aborted after ${afterMs / 60_000} minutes without a result`) : error;
+    throw deadline.isExpired ? new DeadlineExceededError(`aborted after ${afterMs / 60_000} minutes without a result`) : error;
   } finally {
     deadline.release();
   }

@@ -9,8 +9,8 @@ import { runCommand } from "../../test/repository/docs/run-command.ts";
 import { startSampleBoard, writeHistories } from "../../test/support/samples/board.ts";
 import { sampleCommit, sampleHistory } from "../../test/support/samples/rollout-history.ts";
 import { readSettings, type Settings } from "../settings/settings.ts";
-import { board as command } from "./board.ts";
-import type { Answer, ClustersAnswer } from "./board/views.ts";
+import { boardCommand } from "./board.ts";
+import type { ViewResponse, ClustersResponse } from "./board/views.ts";
 
 let objects: KubernetesObjects;
 let kubernetes: KubernetesApi;
@@ -27,7 +27,7 @@ afterEach(async () => {
 
 const start = async (fields: Partial<Settings> = {}) => (board = await startSampleBoard(kubernetes.kubeconfig, fields));
 const asked = async <Result>(path: string) => (await (await fetch(`${board?.url}${path}`)).json()) as Result;
-const eventually = () => expect.poll(() => asked<Answer>("view.json"));
+const eventually = () => expect.poll(() => asked<ViewResponse>("view.json"));
 const having = (text: RegExp) => expect.stringMatching(text) as string;
 
 function forbid(plural: string, verb = ""): () => void {
@@ -40,7 +40,7 @@ test("the shell's HOST does not open the board to the network", () => {
 });
 
 test("without a kubeconfig it ends with the remedy", async () => {
-  const ran = await runCommand(command, ["--kubeconfig=/nowhere/config"]);
+  const ran = await runCommand(boardCommand, ["--kubeconfig=/nowhere/config"]);
   expect(ran).toEqual({ exitCode: 1, stdout: "", stderr: having(/^signalman board: .*kubeconfig.*\[ClusterCredentials\]\n$/) });
 });
 
@@ -118,7 +118,7 @@ test("a lost connection keeps the last state, says so with the remedy, and ends 
 describe("the clusters of the current rollout", () => {
   const names = Array.from({ length: 25 }, (_, index) => `c${index}`);
   const commit = shaOf("a");
-  const clustersOf = (target: string) => asked<ClustersAnswer>(`clusters.json?app=fleet-default/shop&target=${target}`);
+  const clustersOf = (target: string) => asked<ClustersResponse>(`clusters.json?app=fleet-default/shop&target=${target}`);
 
   async function rollOut(stage: Stage): Promise<void> {
     writeHistories(objects, [sampleHistory(), sampleHistory({ target: "canary" })]);

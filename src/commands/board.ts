@@ -1,19 +1,19 @@
 import { once } from "node:events";
 import { startBoard } from "./board/start-board.ts";
-import { clusterProblem } from "./cluster-problem.ts";
-import { type Call, command } from "./command.ts";
+import { describeClusterError } from "./cluster-problem.ts";
+import { type CommandContext, defineCommand } from "./command.ts";
 
 /**
- * `board`: serves a page that shows what runs where, and what happened before, until it is stopped. It only reads. A cluster
- * that refuses or is away does not end it: the page says so, and the board keeps trying.
- * Exit codes: 0 stopped; 1 no kubeconfig, or no port; 2 wrong usage.
+ * `boardCommand`: serves a page that shows what runs where, and what happened before, until it is stopped. It only reads. A
+ * cluster that refuses or is away does not end it: the page says so, and the board keeps trying. Exit codes: 0 stopped; 1 no
+ * kubeconfig, or no port; 2 wrong usage.
  */
-export const board = command("board", serve, clusterProblem);
+export const boardCommand = defineCommand("board", serve, describeClusterError);
 
-async function serve({ settings, stdout, say, signal }: Call): Promise<number> {
-  const started = await startBoard(settings, say);
+async function serve({ settings, stdout, printNote, signal }: CommandContext): Promise<number> {
+  const started = await startBoard(settings, printNote);
   stdout.write(`The board for ${started.scope} is at ${started.url}\n`);
-  if (!started.isLocal) say("the board has no authentication. Anyone who can reach this port can see all of its data.");
+  if (!started.isLocal) printNote("the board has no authentication. Anyone who can reach this port can see all of its data.");
   if (!signal.aborted) await once(signal, "abort");
   await started.close();
   return 0;

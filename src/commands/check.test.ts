@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Readable, Writable } from "node:stream";
 import { describe, expect, test } from "vitest";
 import { badDestinations, badNotifications } from "../../test/modules/notifications/bad-notifications.ts";
-import { check } from "./check.ts";
+import { checkCommand } from "./check.ts";
 
 class Collected extends Writable {
   text = "";
@@ -22,7 +22,7 @@ interface Ran {
 
 async function run(args: readonly string[], stdin = ""): Promise<Ran> {
   const [stdout, stderr] = [new Collected(), new Collected()];
-  const code = await check({ args, env: {}, stdin: Readable.from([stdin]), stdout, stderr });
+  const code = await checkCommand({ args, env: {}, stdin: Readable.from([stdin]), stdout, stderr });
   return { code, stdout: stdout.text, stderr: stderr.text };
 }
 

@@ -3,10 +3,10 @@ import { describe, expect, test } from "vitest";
 import { parseDocument } from "yaml";
 import { runCommand } from "../../test/repository/docs/run-command.ts";
 import { type DoctorStage, addUsualFleet, useDoctorStage } from "../../test/support/samples/doctor-stage.ts";
-import { readSettings, settingsOfRun } from "../settings/settings.ts";
+import { readSettings, readRunSettings } from "../settings/settings.ts";
 import { settingsTable } from "../settings/settings-table.ts";
-import { explain } from "./explain.ts";
-import { render } from "./render.ts";
+import { explainCommand } from "./explain.ts";
+import { renderCommand } from "./render.ts";
 
 const start = useDoctorStage();
 
@@ -16,7 +16,8 @@ test.each(settingsTable.kubeconfig.usedBy)("%s reads a cluster, so it takes --co
   // The runtime of a test is not one that `run` accepts, and that is checked only after the flags.
   const problems = read.kind === "refused" ? read.problems.filter((it) => it.code !== "UnsafeRuntime") : [];
   expect(problems).toEqual([]);
-  const { kubeContext, namespace, shownNamespace } = read.kind === "settings" ? read.settings : settingsOfRun({ args, env: {} });
+  const { kubeContext, namespace, shownNamespace } =
+    read.kind === "settings" ? read.settings : readRunSettings({ args, env: {} });
   expect([kubeContext, namespace + shownNamespace]).toEqual(["rancher", "team-a"]);
 });
 
@@ -35,7 +36,7 @@ describe("explain", () => {
     "%s, before the install, is ready and not confirmed",
     async (args) => {
       const env = await inAnotherContext(addUsualFleet(await start("signalman.dev")));
-      const { exitCode, stdout } = await runCommand(explain, [...args.split(" "), "--context=rancher"], "", env);
+      const { exitCode, stdout } = await runCommand(explainCommand, [...args.split(" "), "--context=rancher"], "", env);
       expect(stdout).toContain("\n  ready, but not confirmed by Signalman; 3 of 3 clusters ready\n");
       expect(exitCode).toBe(0);
     },
@@ -43,7 +44,8 @@ describe("explain", () => {
 
   test("a sick GitRepo is no success before the install, and an unconfirmed one is none after it", async () => {
     const stage = addUsualFleet(await start());
-    const explained = (name: string) => runCommand(explain, [`fleet-default/${name}`], "", { KUBECONFIG: stage.kubeconfig });
+    const explained = (name: string) =>
+      runCommand(explainCommand, [`fleet-default/${name}`], "", { KUBECONFIG: stage.kubeconfig });
     expect(await explained("search")).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("deploying;") });
     await stage.install();
     expect((await explained("shop")).exitCode).toBe(1);
@@ -52,13 +54,13 @@ describe("explain", () => {
   test("a namespace may be called like a kind", async () => {
     const stage = await start();
     stage.gitRepo("gitrepos/shop", "https://github.com/acme/shop");
-    const { stdout } = await runCommand(explain, ["gitrepos/shop"], "", { KUBECONFIG: stage.kubeconfig });
+    const { stdout } = await runCommand(explainCommand, ["gitrepos/shop"], "", { KUBECONFIG: stage.kubeconfig });
     expect(stdout).toMatch(/^gitrepos\/shop /);
   });
 
   test("a bare name is found outside the context's empty namespace, unless -n is given or the name is ambiguous", async () => {
     const stage = addUsualFleet(await start("signalman.dev"));
-    const explained = (...args: string[]) => runCommand(explain, args, "", { KUBECONFIG: stage.kubeconfig });
+    const explained = (...args: string[]) => runCommand(explainCommand, args, "", { KUBECONFIG: stage.kubeconfig });
     expect((await explained("shop")).stdout).toMatch(/^fleet-default\/shop /);
     expect((await explained("shop", "-n", "default")).stderr).toContain("there is no GitRepo default/shop");
     stage.gitRepo("team-b/shop", "https://github.com/acme/shop");
@@ -66,7 +68,7 @@ describe("explain", () => {
   });
 
   test("two namespaces are refused", async () => {
-    const { exitCode, stderr } = await runCommand(explain, ["fleet-default/shop", "-n", "team-a"]);
+    const { exitCode, stderr } = await runCommand(explainCommand, ["fleet-default/shop", "-n", "team-a"]);
     expect([exitCode, stderr]).toEqual([
       2,
       "signalman explain: fleet-default/shop is not in the namespace team-a. Omit -n. [SettingConflict]\n",
@@ -79,12 +81,19 @@ describe("render", () => {
     { name: hook, events: [AppFailed], webhook: { url: "https://example.com/{{gitRepo.namespace}}/{{gitRepo.name}}" } }] } }`;
 
   test("-n is the namespace of a file that names none", async () => {
-    expect((await runCommand(render, ["-", "--event=AppFailed", "-n", "team-a"], file)).stdout).toContain("example.com/team-a/");
+    expect((await runCommand(renderCommand, ["-", "--event=AppFailed", "-n", "team-a"], file)).stdout).toContain(
+      "example.com/team-a/",
+    );
   });
 
   test("--gitrepo takes a bare name", async () => {
     const env = await inAnotherContext(addUsualFleet(await start()));
-    const { stdout } = await runCommand(render, ["-", "--event=AppFailed", "--gitrepo=search", "--context=rancher"], file, env);
+    const { stdout } = await runCommand(
+      renderCommand,
+      ["-", "--event=AppFailed", "--gitrepo=search", "--context=rancher"],
+      file,
+      env,
+    );
     expect(stdout).toContain("example.com/fleet-default/search");
   });
 
@@ -94,7 +103,7 @@ describe("render", () => {
     const statuses = `{ apiVersion: signalman.dev/v1alpha1, kind: Notification, metadata: { name: status }, spec: { destinations: [
       { name: status, github: { commitStatus: {} } }] } }`;
     const args = ["-", "--event=GitRepoReady", "--gitrepo=team-a/billing", "--repository-policy=team-a=acme/other"];
-    const { exitCode, stderr } = await runCommand(render, args, statuses, { KUBECONFIG: stage.kubeconfig });
+    const { exitCode, stderr } = await runCommand(renderCommand, args, statuses, { KUBECONFIG: stage.kubeconfig });
     expect(exitCode).toBe(1);
     expect(stderr).toMatch(
       /--repository-policy.*acme\/billing.*\[RepositoryNotAllowed\]\n.*add --repository-policy as shown above\n$/,
@@ -102,7 +111,7 @@ describe("render", () => {
   });
 
   test("without --event, it proposes one for which the file sends something", async () => {
-    const [, event = ""] = /use --event (\w+)/.exec((await runCommand(render, ["docs/recipes/slack.yaml"])).stderr) ?? [];
-    expect((await runCommand(render, ["docs/recipes/slack.yaml", `--event=${event}`])).stdout).toContain("POST");
+    const [, event = ""] = /use --event (\w+)/.exec((await runCommand(renderCommand, ["docs/recipes/slack.yaml"])).stderr) ?? [];
+    expect((await runCommand(renderCommand, ["docs/recipes/slack.yaml", `--event=${event}`])).stdout).toContain("POST");
   });
 });

@@ -7,9 +7,9 @@ import { type KubernetesApi, startKubernetesApi } from "../../simulator/faces/ku
 import { allKinds, kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { runCommand } from "../../test/repository/docs/run-command.ts";
-import { explain } from "./explain.ts";
-import { render } from "./render.ts";
-import { setup } from "./setup.ts";
+import { explainCommand } from "./explain.ts";
+import { renderCommand } from "./render.ts";
+import { setupCommand } from "./setup.ts";
 
 const notification = `apiVersion: signalman.dev/v1alpha1
 kind: Notification
@@ -56,9 +56,9 @@ async function change(edit: (config: Kubeconfig) => void): Promise<void> {
 async function said(gitRepo = "fleet-default/shop"): Promise<string> {
   const kubeconfig = `--kubeconfig=${join(folder, "kubeconfig")}`;
   const calls = [
-    () => runCommand(explain, [gitRepo, kubeconfig]),
-    () => runCommand(explain, [gitRepo, "--notifications", kubeconfig]),
-    () => runCommand(render, ["-", "--event=GitRepoReady", `--gitrepo=${gitRepo}`, kubeconfig], notification),
+    () => runCommand(explainCommand, [gitRepo, kubeconfig]),
+    () => runCommand(explainCommand, [gitRepo, "--notifications", kubeconfig]),
+    () => runCommand(renderCommand, ["-", "--event=GitRepoReady", `--gitrepo=${gitRepo}`, kubeconfig], notification),
   ];
   const told: string[] = [];
   for (const call of calls) {
@@ -175,14 +175,18 @@ describe("common first errors and their remedies", () => {
 test("setup says the same of a cluster that it cannot use", async () => {
   await cluster();
   await change(({ users }) => users.forEach((it) => (it.user = { token: "old" })));
-  const { exitCode, stderr } = await runCommand(setup, [`--kubeconfig=${join(folder, "kubeconfig")}`]);
+  const { exitCode, stderr } = await runCommand(setupCommand, [`--kubeconfig=${join(folder, "kubeconfig")}`]);
   expect(exitCode).toBe(1);
   expect(stderr).toContain("[ClusterCredentials]");
 });
 
 test("a file without a Notification is reported", async () => {
   await cluster();
-  const { exitCode, stderr } = await runCommand(render, ["-", "--event=GitRepoReady"], "apiVersion: v1\nkind: ConfigMap\n");
+  const { exitCode, stderr } = await runCommand(
+    renderCommand,
+    ["-", "--event=GitRepoReady"],
+    "apiVersion: v1\nkind: ConfigMap\n",
+  );
   expect({ exitCode, stderr }).toMatchInlineSnapshot(`
     {
       "exitCode": 2,

@@ -1,4 +1,4 @@
-import { oneLine } from "../core/text/one-line.ts";
+import { toOneLine } from "../core/text/one-line.ts";
 import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
 import { MissingGitRepoError } from "./missing-git-repo-error.ts";
 
@@ -12,7 +12,7 @@ export const clusterProblemCodes = [
 ] as const;
 
 /** What a command advises, where the usual advice would ask for more rights than it needs. */
-interface Remedies {
+interface RemedyOverrides {
   readonly forbidden?: string;
   readonly kind?: string;
   /** A call of kubectl that shows whether the cluster can be reached. */
@@ -20,36 +20,36 @@ interface Remedies {
 }
 
 /** One line for the terminal: the problem, its remedy and its code. Other errors keep their own message. */
-export function clusterProblem(error: unknown, remedies: Remedies = {}): string {
+export function describeClusterError(error: unknown, remedies: RemedyOverrides = {}): string {
   const {
     forbidden = "Ask your cluster administrator for this permission, or use another kubeconfig.",
     probe = "kubectl get gitrepos -A",
   } = remedies;
-  if (error instanceof MissingGitRepoError) return coded("GitRepoMissing", error.message);
-  if ((error as { name?: unknown }).name === "AbortError") return stopped;
-  if (!(error instanceof KubernetesError)) return oneLine(error instanceof Error ? error.message : String(error));
+  if (error instanceof MissingGitRepoError) return appendCode("GitRepoMissing", error.message);
+  if ((error as { name?: unknown }).name === "AbortError") return interruptedMessage;
+  if (!(error instanceof KubernetesError)) return toOneLine(error instanceof Error ? error.message : String(error));
   const { status, reason, message } = error;
-  if (reason === "Aborted") return stopped;
+  if (reason === "Aborted") return interruptedMessage;
   // The message already includes the remedy.
-  if (reason === "NoCredentials") return coded("ClusterCredentials", message);
-  if (reason === "KindMissing") return coded("KindMissing", `${message}. ${remedies.kind ?? kindRemedy(message)}`);
+  if (reason === "NoCredentials") return appendCode("ClusterCredentials", message);
+  if (reason === "KindMissing") return appendCode("KindMissing", `${message}. ${remedies.kind ?? getMissingKindRemedy(message)}`);
   if (status === 401) {
     const remedy = "They may have expired. Log in again, as you do for kubectl.";
-    return coded("ClusterCredentials", `the cluster rejected the kubeconfig's credentials (401 ${message}). ${remedy}`);
+    return appendCode("ClusterCredentials", `the cluster rejected the kubeconfig's credentials (401 ${message}). ${remedy}`);
   }
-  if (status === 403) return coded("ClusterForbidden", `${message}. ${forbidden}`);
-  if (status > 0 && status < 500) return oneLine(message);
+  if (status === 403) return appendCode("ClusterForbidden", `${message}. ${forbidden}`);
+  if (status > 0 && status < 500) return toOneLine(message);
   const remedy = `Check that "${probe}" works from here, and that --kubeconfig or KUBECONFIG points to the right cluster.`;
-  return coded("ClusterUnreachable", `the cluster cannot be reached: ${message.replace(/^[A-Z]+ \S+: /, "")}. ${remedy}`);
+  return appendCode("ClusterUnreachable", `the cluster cannot be reached: ${message.replace(/^[A-Z]+ \S+: /, "")}. ${remedy}`);
 }
 
-const stopped = "interrupted before completion.";
+const interruptedMessage = "interrupted before completion.";
 
-function coded(code: (typeof clusterProblemCodes)[number], message: string): string {
-  return `${oneLine(message)} [${code}]`;
+function appendCode(code: (typeof clusterProblemCodes)[number], message: string): string {
+  return `${toOneLine(message)} [${code}]`;
 }
 
-function kindRemedy(message: string): string {
+function getMissingKindRemedy(message: string): string {
   return message.includes("signalman.dev")
     ? '"signalman doctor" prints the command that installs Signalman and its CRDs.'
     : "Point --kubeconfig or KUBECONFIG at the cluster that runs the Fleet controllers.";

@@ -1,15 +1,15 @@
 import { systemClock } from "../clock/system-clock.ts";
-import { isKubeconfigAmong } from "../core/fleet/is-kubeconfig.ts";
+import { isClusterKubeconfig } from "../core/fleet/is-kubeconfig.ts";
 import type { ClusterRecord } from "../core/fleet/record.ts";
 import type { SecretReference } from "../core/notification/rule.ts";
 import type { AccountClients } from "../hosts/github/account-clients.ts";
-import type { GitHub } from "../hosts/github/start-github.ts";
-import { type HostWrite, observedFetch } from "../hosts/shared/observed-fetch.ts";
+import type { GitHubService } from "../hosts/github/start-github.ts";
+import { type HostWrite, observeWrites } from "../hosts/shared/observed-fetch.ts";
 import type { HttpClient } from "../http/client.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";
-import type { Credentials } from "../kubernetes/credentials.ts";
+import type { KubernetesCredentials } from "../kubernetes/credentials.ts";
 import type { Settings } from "../settings/settings.ts";
-import type { HostOf } from "../hosts/connect-hosts.ts";
+import type { HostResolver } from "../hosts/connect-hosts.ts";
 
 /**
  * The connections of a short-lived command. Each connection is opened, and its libraries are loaded, on first use, because
@@ -17,7 +17,7 @@ import type { HostOf } from "../hosts/connect-hosts.ts";
  */
 export class Connections {
   readonly #settings: Settings;
-  #credentials: Promise<Credentials> | null = null;
+  #credentials: Promise<KubernetesCredentials> | null = null;
   #http: Promise<HttpClient> | null = null;
   #accounts: Promise<AccountClients> | null = null;
   #clusters: Promise<readonly ClusterRecord[]> | null = null;
@@ -37,14 +37,15 @@ export class Connections {
   }
 
   /** The git hosts that destinations use. An account's Secrets are read from the cluster. */
-  async hosts(signal: AbortSignal): Promise<HostOf> {
+  async hosts(signal: AbortSignal): Promise<HostResolver> {
     const { connectHosts } = await import("../hosts/connect-hosts.ts");
     const http = await this.http();
-    const secret = (reference: SecretReference) => this.secret(reference, signal);
+    const readSecret = (reference: SecretReference) => this.secret(reference, signal);
     return connectHosts({
-      gitHubClients: async (account, abort) => (await (this.#accounts ??= this.#connectAccounts(secret))).of(account, abort),
-      fetchTrusting: (ca) => observedFetch(http.fetchTrusting(ca), (write) => this.onHostWrite(write)),
-      secret,
+      gitHubClients: async (account, abort) =>
+        (await (this.#accounts ??= this.#connectAccounts(readSecret))).getClients(account, abort),
+      fetchTrusting: (ca) => observeWrites(http.createGuardedFetch(ca), (write) => this.onHostWrite(write)),
+      readSecret,
       now: () => systemClock.now(),
     });
   }
@@ -52,16 +53,18 @@ export class Connections {
   /** Reads a Secret of the cluster. */
   async secret(reference: SecretReference, signal: AbortSignal): Promise<string> {
     const { SecretReader } = await import("../kubernetes/secret-reader.ts");
-    const { readableClusters } = await import("../kubernetes/readable-clusters.ts");
+    const { listReadableClusters: readableClusters } = await import("../kubernetes/readable-clusters.ts");
     const client = await this.kubernetes();
     const isKubeconfig = async (namespace: string, name: string) =>
-      isKubeconfigAmong(await (this.#clusters ??= readableClusters(client, signal)), namespace, name);
+      isClusterKubeconfig(await (this.#clusters ??= readableClusters(client, signal)), namespace, name);
     const policy = { requiresLabel: this.#settings.requireSecretLabel, isKubeconfig };
     return await new SecretReader({ client, policy, signal }).read(reference);
   }
 
   http(): Promise<HttpClient> {
-    this.#http ??= import("./start-http-client.ts").then((it) => it.startHttpClient({ ...this.#settings, isInteractive: true }));
+    this.#http ??= import("./start-http-client.ts").then((it) =>
+      it.createConfiguredHttpClient({ ...this.#settings, isInteractive: true }),
+    );
     return this.#http;
   }
 
@@ -71,19 +74,19 @@ export class Connections {
     await Promise.allSettled(closable.map(async (it) => (await it).close()));
   }
 
-  async #loadCredentials(): Promise<Credentials> {
+  async #loadCredentials(): Promise<KubernetesCredentials> {
     const { loadCredentials } = await import("../kubernetes/credentials.ts");
     return await loadCredentials(this.#settings.kubeconfig, systemClock, this.#settings.kubeContext);
   }
 
-  async #connectAccounts(secret: (reference: SecretReference) => Promise<string>): Promise<AccountClients> {
+  async #connectAccounts(readSecret: (reference: SecretReference) => Promise<string>): Promise<AccountClients> {
     const { AccountClients } = await import("../hosts/github/account-clients.ts");
     const { clients, connect } = await this.gitHub();
-    return new AccountClients({ own: clients, connect, secret });
+    return new AccountClients({ own: clients, connect, readSecret });
   }
 
   /** GitHub access by App or by token. Without either, every request fails. Never listens for webhooks. */
-  async gitHub(): Promise<GitHub> {
+  async gitHub(): Promise<GitHubService> {
     const { startGitHub } = await import("../hosts/github/start-github.ts");
     const { createLog } = await import("../telemetry/log.ts");
     const { createMetrics } = await import("../telemetry/metrics.ts");
@@ -96,8 +99,8 @@ export class Connections {
       metrics: await createMetrics(),
       onPushed: () => {},
       onInstalled: () => {},
-      fetch: observedFetch(http.ownFetch, onWrite),
-      guardedFetch: (ca) => observedFetch(http.fetchTrusting(ca), onWrite),
+      fetch: observeWrites(http.unguardedFetch, onWrite),
+      guardedFetch: (ca) => observeWrites(http.createGuardedFetch(ca), onWrite),
     });
   }
 }

@@ -2,26 +2,26 @@ import type { HostAccount } from "../core/destination/account.ts";
 import type { DestinationIo } from "../destinations/destination.ts";
 import type { SlotMemories } from "../engine/slot-memories.ts";
 import type { HttpClient } from "../http/client.ts";
-import type { HostOf } from "../hosts/connect-hosts.ts";
+import type { HostResolver } from "../hosts/connect-hosts.ts";
 
 interface DestinationIoOptions {
-  readonly hostOf: HostOf;
+  readonly hostOf: HostResolver;
   readonly http: HttpClient;
-  readonly secret: DestinationIo["secret"];
+  readonly secret: DestinationIo["readSecret"];
   readonly slots: SlotMemories;
 }
 
-/** The real I/O for the destinations of an account. The caller adds `rows` and `now`. */
-export function destinationIo({
+/** The real I/O for the destinations of an account. The caller adds `getRows` and `now`. */
+export function createDestinationIoFactory({
   hostOf,
   http,
-  secret,
+  secret: readSecret,
   slots,
-}: DestinationIoOptions): (account: HostAccount | null) => Omit<DestinationIo, "rows" | "now"> {
+}: DestinationIoOptions): (account: HostAccount | null) => Omit<DestinationIo, "getRows" | "now"> {
   return (account) => ({
     host: hostOf(account),
     http: (request, signal) => http.request(request, signal),
-    secret,
-    inSlot: (slot, work) => slots.inSlot(slot, work),
+    readSecret,
+    withSlot: (slot, work) => slots.withSlot(slot, work),
   });
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { programName } from "./distribution.ts";
+import { getProgramName } from "./distribution.ts";
 
 const [linked = "", other = ""] = ["linked", "other"].map((it) => mkdtempSync(join(tmpdir(), `signalman-${it}-`)));
 symlinkSync(resolve("bin/signalman"), join(linked, "signalman"));
@@ -17,5 +17,5 @@ test.each([
   ["PATH has another copy first", { PATH: [other, linked].join(delimiter) }, "bin/signalman"],
   ["only npx has put it on PATH", { PATH: linked, npm_lifecycle_event: "npx" }, "bin/signalman"],
 ])("the program's name if %s", (_, env, name) => {
-  expect(programName(env)).toBe(name);
+  expect(getProgramName(env)).toBe(name);
 });

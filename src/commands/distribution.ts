@@ -10,18 +10,18 @@ const isPackage = !existsSync(join(codeRoot, "package.json"));
 const root = isPackage ? resolve(codeRoot, "..") : codeRoot;
 
 /** The path of one of Signalman's files, such as "deploy/chart". It is relative if the file is below the working directory. */
-export function pathOf(file: string): string {
+export function resolveInstallPath(file: string): string {
   const path = relative(".", join(root, file));
   return path.startsWith("..") || isAbsolute(path) ? join(root, file) : path;
 }
 
 /** How a shell starts this program: "signalman" if PATH leads to it, or else its path. */
-export function programName(env: Invocation["env"]): string {
+export function getProgramName(env: Invocation["env"]): string {
   const launcher = isPackage ? "bin/signalman.cjs" : "bin/signalman";
   // npm and npx extend PATH only for their own child, so the user's shell may not find the program.
   const folders = env["npm_lifecycle_event"] ? [] : (env["PATH"]?.split(delimiter) ?? []);
   const found = folders.map((it) => join(it, "signalman")).find((it) => existsSync(it));
-  return found !== undefined && realpathSync(found) === join(root, launcher) ? "signalman" : pathOf(launcher);
+  return found !== undefined && realpathSync(found) === join(root, launcher) ? "signalman" : resolveInstallPath(launcher);
 }
 
 /**

@@ -1,30 +1,30 @@
 import { systemClock } from "../clock/system-clock.ts";
 import { UserReader } from "../kubernetes/install/user-reader.ts";
 import { hasStatus } from "../kubernetes/kubernetes-error.ts";
-import { tryList } from "../kubernetes/list-each.ts";
+import { probeList } from "../kubernetes/list-each.ts";
 import { resources } from "../kubernetes/resources.ts";
 import { version } from "../telemetry/version.ts";
-import { clusterProblem } from "./cluster-problem.ts";
-import { type Call, command } from "./command.ts";
-import { diagnosisText } from "./doctor/diagnosis-text.ts";
-import { type Diagnosis, examine } from "./doctor/examine.ts";
-import { Remedies } from "./doctor/remedies.ts";
-import { fullNameOf } from "./doctor/survey.ts";
-import { printableJson } from "./terminal/table.ts";
-import { timeJson, widthFor } from "./terminal/view.ts";
+import { describeClusterError } from "./cluster-problem.ts";
+import { type CommandContext, defineCommand } from "./command.ts";
+import { formatDoctorReport } from "./doctor/format-report.ts";
+import { type DoctorReport, examineCluster } from "./doctor/examine.ts";
+import { RemedyBuilder } from "./doctor/remedies.ts";
+import { getGitRepoFullName } from "./doctor/survey.ts";
+import { toPrintableJson } from "./terminal/table.ts";
+import { toJsonTime, getOutputWidth } from "./terminal/view.ts";
 
 /**
- * `doctor`: shows what Signalman will do in this fleet, and what keeps a message from arriving. It only reads. Exit codes:
+ * `doctorCommand`: shows what Signalman will do in this fleet, and what keeps a message from arriving. It only reads. Exit codes:
  * - 0: nothing was found that stops a message
  * - 1: something cannot arrive, or the cluster cannot be used
  * - 2: wrong usage
  * - 3: nothing was found, but the user may not read all that is checked
  */
-export const doctor = command("doctor", diagnose, clusterProblem);
+export const doctorCommand = defineCommand("doctor", diagnose, describeClusterError);
 
-async function diagnose({ settings, connections, signal, env, stdout, say }: Call): Promise<number> {
+async function diagnose({ settings, connections, signal, env, stdout, printNote }: CommandContext): Promise<number> {
   const client = await connections.kubernetes();
-  const hasFleet = await tryList(client, resources.gitRepos, signal).then(
+  const hasFleet = await probeList(client, resources.gitRepos, signal).then(
     () => true,
     (error: unknown) => {
       if (hasStatus(error, 403) || hasStatus(error, 404)) return hasStatus(error, 403);
@@ -32,45 +32,51 @@ async function diagnose({ settings, connections, signal, env, stdout, say }: Cal
     },
   );
   if (!hasFleet) {
-    say(
+    printNote(
       `Fleet is not installed in this cluster. Set --context to the cluster that runs the Fleet controllers ("local" in Rancher). [KindMissing]`,
     );
     return 1;
   }
-  const remedies = new Remedies(settings, env);
+  const remedies = new RemedyBuilder(settings, env);
   const namespace = settings.allNamespaces ? "" : settings.shownNamespace;
-  const diagnosis = await examine({
+  const diagnosis = await examineCluster({
     reader: new UserReader(client, signal),
     remedies,
     namespace,
     installNamespace: settings.installNamespace,
     now: () => systemClock.now(),
-    onProgress: (count) => say(`read ${count.toLocaleString("en")} objects…`),
+    onProgress: (count) => printNote(`read ${count.toLocaleString("en")} objects…`),
   });
   const output = settings.historyOutput;
   stdout.write(
     output === "json"
-      ? printableJson(asJson(diagnosis))
-      : diagnosisText(diagnosis, { width: widthFor(output, stdout), remedies, installNamespace: settings.installNamespace }),
+      ? toPrintableJson(toJson(diagnosis))
+      : formatDoctorReport(diagnosis, {
+          width: getOutputWidth(output, stdout),
+          remedies,
+          installNamespace: settings.installNamespace,
+        }),
   );
   if (namespace !== "" && diagnosis.workspaces.length === 0 && diagnosis.troubles !== null)
-    say(`the namespace ${namespace} has no clusters or GitRepos. Set -n to a Fleet workspace, or omit it to see all workspaces.`);
-  return exitCodeOf(diagnosis);
+    printNote(
+      `the namespace ${namespace} has no clusters or GitRepos. Set -n to a Fleet workspace, or omit it to see all workspaces.`,
+    );
+  return getExitCode(diagnosis);
 }
 
-function exitCodeOf({ findings }: Diagnosis): number {
+function getExitCode({ findings }: DoctorReport): number {
   if (findings.some((it) => it.severity === "error")) return 1;
   return findings.some((it) => it.severity === "notChecked") ? 3 : 0;
 }
 
 /** The fields are an interface (docs/reference/doctor.md). A GitRepo's address may have credentials, so only its host is shown. */
-function asJson({ findings, gitHosts, silentClusters, helmValues, ...others }: Diagnosis): object {
+function toJson({ findings, gitHosts, silentClusters, helmValues, ...others }: DoctorReport): object {
   return {
     version,
     findings: findings.map(({ severity, code, message, commands }) => ({ severity, code, message, commands })),
     ...others,
-    silentClusters: silentClusters.map(({ lastSeenMs, ...it }) => ({ ...it, lastSeenTime: timeJson(lastSeenMs) })),
-    gitHosts: gitHosts.map(({ host, product, gitRepos }) => ({ host, product, gitRepos: gitRepos.map(fullNameOf) })),
+    silentClusters: silentClusters.map(({ lastSeenMs, ...it }) => ({ ...it, lastSeenTime: toJsonTime(lastSeenMs) })),
+    gitHosts: gitHosts.map(({ host, product, gitRepos }) => ({ host, product, gitRepos: gitRepos.map(getGitRepoFullName) })),
     helmValues: helmValues && Object.fromEntries(helmValues.flatMap((it) => Object.entries(it.values))),
   };
 }

@@ -11,13 +11,13 @@ import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { type Subcommand, subcommands } from "../settings/subcommands.ts";
 import { readSettings } from "../settings/settings.ts";
 import { Connections } from "./connections.ts";
-import { explain } from "./explain.ts";
+import { explainCommand } from "./explain.ts";
 import type { Command } from "./invocation.ts";
-import { render } from "./render.ts";
-import { replay } from "./replay.ts";
-import { send } from "./send.ts";
-import { setup } from "./setup.ts";
-import { wait } from "./wait.ts";
+import { renderCommand } from "./render.ts";
+import { replayCommand } from "./replay.ts";
+import { sendCommand } from "./send.ts";
+import { setupCommand } from "./setup.ts";
+import { waitCommand } from "./wait.ts";
 
 /** No request leaves this process: every way to a git host ends in this `fetch`. */
 const { asked, fetch } = vi.hoisted(() => {
@@ -90,14 +90,14 @@ const calls: Readonly<Record<Subcommand, (() => Promise<readonly string[]>) | nu
   check: null,
   recipe: null,
   preset: null,
-  render: () => addressesOf(render, [notification, "--event=GitRepoReady"]),
-  send: () => addressesOf(send, [notification, "--event=GitRepoDeploying", "--gitrepo=fleet-default/shop", kubeconfig()]),
-  explain: () => addressesOf(explain, ["fleet-default/shop", kubeconfig()]),
-  wait: () => addressesOf(wait, waited),
+  render: () => addressesOf(renderCommand, [notification, "--event=GitRepoReady"]),
+  send: () => addressesOf(sendCommand, [notification, "--event=GitRepoDeploying", "--gitrepo=fleet-default/shop", kubeconfig()]),
+  explain: () => addressesOf(explainCommand, ["fleet-default/shop", kubeconfig()]),
+  wait: () => addressesOf(waitCommand, waited),
   record: null,
   board: null,
-  replay: async () => addressesOf(replay, [await recordingOnHost(), `--notification=${notification}`]),
-  setup: () => addressesOf(setup, [kubeconfig()]),
+  replay: async () => addressesOf(replayCommand, [await recordingOnHost(), `--notification=${notification}`]),
+  setup: () => addressesOf(setupCommand, [kubeconfig()]),
 };
 
 async function recordingOnHost(): Promise<string> {
@@ -120,6 +120,6 @@ test.each(subcommands)("with GHE_HOST, %s turns to that host alone, or reads no 
 });
 
 test("in a workflow, wait takes GHE_HOST beside a GITHUB_API_URL only if both name the same API", async () => {
-  expect(await addressesOf(wait, waited, { GITHUB_API_URL: "https://api.github.com" })).toEqual([]);
-  expect(await addressesOf(wait, waited, { GITHUB_API_URL: `https://${host}/api/v3` })).not.toEqual([]);
+  expect(await addressesOf(waitCommand, waited, { GITHUB_API_URL: "https://api.github.com" })).toEqual([]);
+  expect(await addressesOf(waitCommand, waited, { GITHUB_API_URL: `https://${host}/api/v3` })).not.toEqual([]);
 });

@@ -10,7 +10,7 @@ import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { ApiClient } from "../../test/e2e/contract/api-client.ts";
 import { runCommand } from "../../test/repository/docs/run-command.ts";
-import { explain } from "./explain.ts";
+import { explainCommand } from "./explain.ts";
 import { writeCheckins } from "../../test/support/samples/board.ts";
 
 let folder: string;
@@ -39,7 +39,7 @@ function add(kind: "notification" | "clusterNotification", name: string, spec: s
 }
 
 function explained(...args: readonly string[]) {
-  return runCommand(explain, [`--kubeconfig=${join(folder, "kubeconfig")}`, ...args]);
+  return runCommand(explainCommand, [`--kubeconfig=${join(folder, "kubeconfig")}`, ...args]);
 }
 
 const platform = `

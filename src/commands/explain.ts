@@ -3,22 +3,22 @@ import { systemClock } from "../clock/system-clock.ts";
 import { readSettings } from "../settings/settings.ts";
 import { settingsTable } from "../settings/settings-table.ts";
 import { workloadSettings } from "../settings/workload-settings.ts";
-import { clusterProblem } from "./cluster-problem.ts";
+import { describeClusterError } from "./cluster-problem.ts";
 import { explainRules } from "./explain/explain-rules.ts";
-import { explanations, isUnconfirmed, rolloutJson } from "./explain/explanation.ts";
-import { stuckReports, stuckText } from "./explain/stuck-reports.ts";
-import { readWorkloads } from "./explain/read-workloads.ts";
-import { rulesInForce } from "./explain/rules-in-force.ts";
-import { rulesJson, rulesText } from "./explain/rules-text.ts";
-import { unseenHead, unseenHeadJson, unseenHeadText } from "./explain/unseen-head.ts";
-import { overall, verdictsOf } from "./explain/verdicts.ts";
+import { formatExplanations, isReadyButUnconfirmed, toVerdictJson } from "./explain/explanation.ts";
+import { listStuckReports, formatStuckReports } from "./explain/stuck-reports.ts";
+import { readVerdictWorkloads } from "./explain/read-workloads.ts";
+import { readActiveRules } from "./explain/active-rules.ts";
+import { formatRulesJson, formatRules } from "./explain/format-rules.ts";
+import { findUnseenHead, toUnseenHeadJson, formatUnseenHead } from "./explain/unseen-head.ts";
+import { computeOverallRollout, computeLiveVerdicts } from "./explain/verdicts.ts";
 import type { Invocation } from "./invocation.ts";
 import { LiveCluster } from "./live-cluster.ts";
-import { type Call, command } from "./command.ts";
+import { type CommandContext, defineCommand } from "./command.ts";
 import type { GitRepoName } from "./missing-git-repo-error.ts";
-import { isoTime } from "../core/message/event-document.ts";
-import { checkinIntervalIn, silenceLine, silentClustersIn } from "./explain/silent-clusters.ts";
-import { inItsNamespace, namespaceConflict } from "./named-git-repo.ts";
+import { toIsoTime } from "../core/message/event-document.ts";
+import { resolveCheckinInterval, formatOfflineNote, findGitRepoOfflineClusters } from "./explain/offline-clusters.ts";
+import { resolveGitRepoNamespace, checkNamespaceConflict } from "./named-git-repo.ts";
 
 /**
  * `explain NS/GITREPO`, or `explain NS/helmop/NAME`: shows whether the commit is deployed, in each target. If not, shows which part of the rule
@@ -29,101 +29,115 @@ import { inItsNamespace, namespaceConflict } from "./named-git-repo.ts";
  * With `--notifications`: shows what is sent for the GitRepo, and where each field comes from.
  * Exit codes: 0 success; 1 a Notification has a problem; 2 wrong usage.
  */
-export function explain(invocation: Invocation): Promise<number> {
-  const { env, whyNoHost } = usableVariables(invocation);
-  const perform = (call: Call) => answer(call, whyNoHost);
-  return command("explain", perform, (error) => clusterProblem(error, { forbidden }))({ ...invocation, env });
+export function explainCommand(invocation: Invocation): Promise<number> {
+  const { env, whyNoHost } = filterUsableVariables(invocation);
+  const run = (call: CommandContext) => runExplain(call, whyNoHost);
+  return defineCommand("explain", run, (error) => describeClusterError(error, { forbidden: forbiddenRemedy }))({
+    ...invocation,
+    env,
+  });
 }
 
-/** The variables without which `explain` would read another cluster, or judge in another way. */
+/** The variables without which `explainCommand` would read another cluster, or judge in another way. */
 const { kubeconfig, agentCheckinIntervalMs, repositoryPolicy } = settingsTable;
-const essential = new Set<string>(
+const essentialVariables = new Set<string>(
   [kubeconfig, agentCheckinIntervalMs, repositoryPolicy, ...Object.values(workloadSettings)].map((it) => it.variable),
 );
 
 /**
- * A terminal may have an APP_ID or a proxy that is meant for another program. If such a variable is unusable, `explain` goes on
- * without the git host, and `whyNoHost` says why.
+ * A terminal may have an APP_ID or a proxy that is meant for another program. If such a variable is unusable, `explainCommand`
+ * goes on without the git host, and `whyNoHost` says why.
  */
-function usableVariables({ args, env }: Invocation): { env: Invocation["env"]; whyNoHost: string } {
-  const whole = readSettings("explain", { args, env });
-  if (whole.kind !== "refused") return { env, whyNoHost: "" };
-  const kept = Object.fromEntries(Object.entries(env).filter(([name]) => essential.has(name)));
-  return { env: kept, whyNoHost: whole.problems.map((it) => it.message).join(" ") };
+function filterUsableVariables({ args, env }: Invocation): { env: Invocation["env"]; whyNoHost: string } {
+  const parsed = readSettings("explain", { args, env });
+  if (parsed.kind !== "refused") return { env, whyNoHost: "" };
+  const kept = Object.fromEntries(Object.entries(env).filter(([name]) => essentialVariables.has(name)));
+  return { env: kept, whyNoHost: parsed.problems.map((it) => it.message).join(" ") };
 }
 
-async function answer(call: Call, whyNoHost: string): Promise<number> {
-  const { settings, operands, stdout, say, misuse } = call;
+async function runExplain(call: CommandContext, whyNoHost: string): Promise<number> {
+  const { settings, operands, stdout, printNote, usageError } = call;
   const named = parseFullOrBareName(operands[0] ?? "");
   if (operands.length !== 1 || named === null)
-    return misuse("specify one GitRepo as NAMESPACE/NAME, or one HelmOp as NAMESPACE/helmop/NAME.");
-  const conflict = namespaceConflict(named, settings);
-  if (conflict !== "") return call.refuse({ code: "SettingConflict", message: conflict });
+    return usageError("specify one GitRepo as NAMESPACE/NAME, or one HelmOp as NAMESPACE/helmop/NAME.");
+  const conflict = checkNamespaceConflict(named, settings);
+  if (conflict !== "") return call.rejectSettings({ code: "SettingConflict", message: conflict });
   if (whyNoHost !== "" && !settings.explainNotifications)
-    say(`skipping the check of the branch head on the git host: ${whyNoHost}`);
-  const asked = { ...(await inItsNamespace(named, call)), mayAskHost: whyNoHost === "" };
-  const { text, isOk } = await (settings.explainNotifications ? sendings(asked, call) : deployment(asked, call));
+    printNote(`skipping the check of the branch head on the git host: ${whyNoHost}`);
+  const request = { ...(await resolveGitRepoNamespace(named, call)), mayQueryHost: whyNoHost === "" };
+  const { text, isOk } = await (settings.explainNotifications
+    ? explainNotifications(request, call)
+    : explainDeployment(request, call));
   stdout.write(text);
   return isOk ? 0 : 1;
 }
 
-/** No role in one namespace can allow `explain`, because BundleDeployments are in the namespaces of their clusters. */
-const forbidden =
+/** No role in one namespace can allow `explainCommand`, because BundleDeployments are in the namespaces of their clusters. */
+const forbiddenRemedy =
   'explain requires cluster-wide read access. Use an administrator\'s kubeconfig, or run "signalman status", which only requires the role signalman-viewer.';
 
-interface Answer {
+interface ExplainResult {
   readonly text: string;
   readonly isOk: boolean;
 }
 
 /** Is the commit deployed? */
-async function deployment(asked: GitRepoName & { readonly mayAskHost: boolean }, call: Call): Promise<Answer> {
-  const { namespace, name } = asked;
+async function explainDeployment(
+  request: GitRepoName & { readonly mayQueryHost: boolean },
+  call: CommandContext,
+): Promise<ExplainResult> {
+  const { namespace, name } = request;
   const { settings, connections, signal } = call;
   const client = await connections.kubernetes();
   const interval = { namespace, given: settings.agentCheckinIntervalMs, now: systemClock.now() };
-  const cluster = await LiveCluster.look(client, {
-    checkinIntervalMs: await checkinIntervalIn(client, interval, signal),
+  const cluster = await LiveCluster.load(client, {
+    checkinIntervalMs: await resolveCheckinInterval(client, interval, signal),
     signal,
   });
   const now = systemClock.now();
   const live = cluster.gitRepo({ namespace, name }, now);
-  const { rules, remarks: ofRules } = await rulesInForce(client, { namespace, name, grants: settings.repositoryPolicy }, signal);
+  const { rules, remarks: ruleNotes } = await readActiveRules(
+    client,
+    { namespace, name, grants: settings.repositoryPolicy },
+    signal,
+  );
   const snapshot = { cluster, live, now };
-  const { verdicts, remarks: ofWorkloads } = await readWorkloads(verdictsOf(rules, snapshot), snapshot, call);
-  const remarks = [...ofWorkloads, ...ofRules];
-  const whole = overall(verdicts, snapshot);
-  const stuck = stuckReports(cluster.streams, live.view.gitRepo.uid);
-  const unseen = asked.mayAskHost ? await unseenHead(live, rules, call) : null;
-  const silent = silentClustersIn(live.view, now);
+  const { verdicts, remarks: workloadNotes } = await readVerdictWorkloads(computeLiveVerdicts(rules, snapshot), snapshot, call);
+  const remarks = [...workloadNotes, ...ruleNotes];
+  const overallRollout = computeOverallRollout(verdicts, snapshot);
+  const stuck = listStuckReports(cluster.streams, live.view.gitRepo.uid);
+  const unseen = request.mayQueryHost ? await findUnseenHead(live, rules, call) : null;
+  const offline = findGitRepoOfflineClusters(live.view, now);
   // Before the install, nobody can rely on more than Fleet's objects show. After it, only a confirmed commit is a success.
-  const isBeforeInstall = rules.length === 0 && ofRules.length === 0 && cluster.deliveries.length === 0;
-  const isOk = whole.phase === "ready" || (isBeforeInstall && isUnconfirmed(whole, live));
+  const isBeforeInstall = rules.length === 0 && ruleNotes.length === 0 && cluster.deliveries.length === 0;
+  const isOk = overallRollout.phase === "ready" || (isBeforeInstall && isReadyButUnconfirmed(overallRollout, live));
   if (settings.explainOutput === "json") {
     const targets = verdicts.map(({ rollout, notifications }) => ({
       target: rollout.target,
       notifications,
-      ...rolloutJson(rollout),
+      ...toVerdictJson(rollout),
     }));
     const json = {
       gitRepo: { namespace, name },
-      ...rolloutJson(whole),
-      ...unseenHeadJson(unseen),
-      ...(silent.length > 0 && { silentClusters: silent.map((it) => ({ name: it.name, lastSeenTime: isoTime(it.lastSeenMs) })) }),
+      ...toVerdictJson(overallRollout),
+      ...toUnseenHeadJson(unseen),
+      ...(offline.length > 0 && {
+        silentClusters: offline.map((it) => ({ name: it.name, lastSeenTime: toIsoTime(it.lastSeenMs) })),
+      }),
       targets,
       heldBack: stuck,
       remarks,
     };
     return { text: `${JSON.stringify(json, null, 2)}\n`, isOk };
   }
-  const text = explanations(verdicts, { now, isRemembered: live.isRemembered });
-  const behind = unseenHeadText(unseen, live.view.gitRepo, now);
+  const text = formatExplanations(verdicts, { now, hasStoredMemory: live.hasStoredMemory });
+  const behind = formatUnseenHead(unseen, live.view.gitRepo, now);
   return {
     text: [
       text,
-      silent.length === 0 ? "" : `  ${silenceLine(silent)}\n`,
+      offline.length === 0 ? "" : `  ${formatOfflineNote(offline)}\n`,
       behind,
-      stuckText(stuck),
+      formatStuckReports(stuck),
       ...remarks.map((it) => `${it}\n`),
     ].join(""),
     isOk,
@@ -131,9 +145,12 @@ async function deployment(asked: GitRepoName & { readonly mayAskHost: boolean },
 }
 
 /** Explains which messages are sent for the GitRepo. */
-async function sendings({ namespace, name }: GitRepoName, { settings, connections, signal }: Call): Promise<Answer> {
+async function explainNotifications(
+  { namespace, name }: GitRepoName,
+  { settings, connections, signal }: CommandContext,
+): Promise<ExplainResult> {
   const client = await connections.kubernetes();
   const rules = await explainRules(client, { namespace, name, grants: settings.repositoryPolicy }, signal);
-  const text = settings.explainOutput === "json" ? rulesJson(rules) : rulesText(rules);
+  const text = settings.explainOutput === "json" ? formatRulesJson(rules) : formatRules(rules);
   return { text, isOk: rules.problems.length === 0 };
 }

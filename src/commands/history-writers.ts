@@ -1,17 +1,17 @@
-import { listNames } from "../core/message/sentences/names.ts";
-import { hasEnded } from "../core/history/questions/apps.ts";
+import { formatNameList } from "../core/message/sentences/names.ts";
+import { hasHistoryEnded } from "../core/history/queries/apps.ts";
 import type { RolloutHistory } from "../core/history/rollout-history.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";
 import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
-import { type LeaseFacts, readLease } from "../kubernetes/read-present.ts";
-import { isSilent } from "../core/fleet/checkins.ts";
+import { type LeaseInfo, readLease } from "../kubernetes/read-live-status.ts";
+import { hasMissedCheckins } from "../core/fleet/checkins.ts";
 import { limits } from "../core/limits.ts";
 
 /** Four times as long as a standby needs to take over. */
-export const unseenMs = 60_000;
+export const leaseStaleMs = 60_000;
 
 /** A shard of `run` that has not renewed its Lease. */
-export interface SilentWriter {
+export interface StoppedWriter {
   readonly lease: string;
   /** null if the Lease is gone. */
   readonly lastSeenMs: number | null;
@@ -19,8 +19,8 @@ export interface SilentWriter {
   readonly gitRepos: string;
 }
 
-export interface Writers {
-  readonly silent: readonly SilentWriter[];
+export interface WriterStatus {
+  readonly silent: readonly StoppedWriter[];
   /** Why it is not known whether they run, with the remedy; "" if it is. */
   readonly doubt: string;
   /** Their `--agent-checkin-interval`; absent if it is not known. */
@@ -28,42 +28,42 @@ export interface Writers {
 }
 
 /** Finds out from their Leases whether the histories are still written. A history that has ended needs no writer. Never rejects. */
-export async function writersOf(
+export async function checkHistoryWriters(
   histories: readonly RolloutHistory[],
   { client, now, signal }: { readonly client: KubernetesClient; readonly now: number; readonly signal: AbortSignal },
-): Promise<Writers> {
+): Promise<WriterStatus> {
   const byLease = Map.groupBy(
-    histories.filter((it) => !hasEnded(it)),
+    histories.filter((it) => !hasHistoryEnded(it)),
     (it) => it.lease ?? "",
   );
-  let doubt = "";
+  let warning = "";
   let checkinIntervalMs: number | undefined;
-  const looks = [...byLease].map(async ([lease, written]): Promise<SilentWriter[]> => {
+  const checks = [...byLease].map(async ([lease, leaseHistories]): Promise<StoppedWriter[]> => {
     try {
-      const { renewedMs: lastSeenMs, ...facts }: LeaseFacts =
+      const { renewedMs: lastSeenMs, ...facts }: LeaseInfo =
         lease === "" ? { renewedMs: now } : await readLease(client, lease, signal);
       checkinIntervalMs ??= facts.checkinIntervalMs;
-      if (lastSeenMs !== null && now - lastSeenMs < unseenMs) return [];
-      const names = [...new Set(written.map((it) => it.gitRepo))].sort();
-      return [{ lease, lastSeenMs, gitRepos: byLease.size === 1 ? "" : listNames(names, names.length) }];
+      if (lastSeenMs !== null && now - lastSeenMs < leaseStaleMs) return [];
+      const names = [...new Set(leaseHistories.map((it) => it.gitRepo))].sort();
+      return [{ lease, lastSeenMs, gitRepos: byLease.size === 1 ? "" : formatNameList(names, names.length) }];
     } catch (error) {
       const isForbidden = error instanceof KubernetesError && error.status === 403;
       const cause = isForbidden
         ? "cannot be read (forbidden). Ask the cluster admin for the role signalman-lease-reader"
         : "cannot be read";
-      doubt = `cannot check whether Signalman is running: its Lease ${lease} ${cause}.`;
+      warning = `cannot check whether Signalman is running: its Lease ${lease} ${cause}.`;
       return [];
     }
   });
-  const silent = (await Promise.all(looks)).flat().sort((one, other) => (one.lease < other.lease ? -1 : 1));
-  return { silent, doubt, checkinIntervalMs };
+  const stopped = (await Promise.all(checks)).flat().sort((one, other) => (one.lease < other.lease ? -1 : 1));
+  return { silent: stopped, doubt: warning, checkinIntervalMs };
 }
 
-/** The value of `Present.silentClusters`. `checkins` has the last check-in of each cluster. */
-export function silentAmong(
+/** The value of `Present.offlineClusters`. `checkins` has the last check-in of each cluster. */
+export function filterMissedCheckins(
   checkins: ReadonlyMap<string, number>,
-  { checkinIntervalMs = limits.checkinIntervalDefaultMs }: Pick<Writers, "checkinIntervalMs">,
+  { checkinIntervalMs = limits.checkinIntervalDefaultMs }: Pick<WriterStatus, "checkinIntervalMs">,
   now: number,
 ): ReadonlyMap<string, number> {
-  return new Map([...checkins].filter(([, lastSeenMs]) => isSilent({ lastSeenMs, checkinIntervalMs }, now)));
+  return new Map([...checkins].filter(([, lastSeenMs]) => hasMissedCheckins({ lastSeenMs, checkinIntervalMs }, now)));
 }

@@ -7,8 +7,8 @@ import {
   samplePullRequest,
 } from "../../test/support/samples/rollout-history.ts";
 import { stagedHistories } from "../../test/support/samples/staged-histories.ts";
-import { history } from "./history.ts";
-import { status } from "./status.ts";
+import { historyCommand } from "./history.ts";
+import { statusCommand } from "./status.ts";
 
 const troubled = sampleHistory({
   rollouts: [
@@ -28,7 +28,7 @@ const troubled = sampleHistory({
 
 test("lists a GitRepo's rollouts, and says where the list ends", async () => {
   const { shown } = await historyTerminal([troubled]);
-  expect(await shown(history, "fleet-default/shop")).toMatchInlineSnapshot(`
+  expect(await shown(historyCommand, "fleet-default/shop")).toMatchInlineSnapshot(`
     "STARTED                  COMMIT   OUTCOME      DURATION  CHANGES      AUTHOR       TITLE
     2026-11-02 15:00:00 UTC  6eaf654  deploying    -         -            The Octocat  Change 6 (#6)
     2026-11-02 14:00:00 UTC  3633d88  recovered    60 s      #5,#6,#7,+2  The Octocat  Change 5 (#5)
@@ -43,14 +43,14 @@ test("lists a GitRepo's rollouts, and says where the list ends", async () => {
       already deployed when the history started
     The history starts at 2026-11-02 10:00:00 UTC."
   `);
-  expect(await shown(history, "shop", "-o", "wide")).toContain("#5,#6,#7,#8,#9");
+  expect(await shown(historyCommand, "shop", "-o", "wide")).toContain("#5,#6,#7,#8,#9");
 });
 
 test("shows every version when wide, and a title without the host's words for a merge", async () => {
   const versions = ["web", "worker", "migrations"].map((name) => ({ kind: "image", name, version: "1.20.0" }) as const);
   const title = `Revert "Merge pull request 'Tea' (#4) from tea into main"`;
   const { shown } = await historyTerminal([sampleHistory({ rollouts: [rollout(1, { versions, title })] })]);
-  expect(await shown(history, "shop", "-o", "wide")).toMatch(/web:1.20.0, worker:1.20.0, \S+:1.20.0 .* Revert "Tea"\n/);
+  expect(await shown(historyCommand, "shop", "-o", "wide")).toMatch(/web:1.20.0, worker:1.20.0, \S+:1.20.0 .* Revert "Tea"\n/);
 });
 
 test("tells a pull request that was overwritten from one that is in doubt", async () => {
@@ -59,16 +59,16 @@ test("tells a pull request that was overwritten from one that is in doubt", asyn
     { ...samplePullRequest(2), by: "doubt" },
   ] as const;
   const { shown } = await historyTerminal([sampleHistory({ rollouts: [rollout(3, { takenAway })] })]);
-  expect(await shown(history, "shop")).toContain(
+  expect(await shown(historyCommand, "shop")).toContain(
     "  overwrites #1\n  #2 is not confirmed: Signalman cannot verify that this change is deployed\n",
   );
-  expect(await shown(status, "--pull-request=1")).toMatch(/failed, then superseded .* 512572f overwrote its lines/);
-  expect(await shown(status, "--pull-request=2")).toMatch(/not confirmed .* Signalman cannot verify/);
+  expect(await shown(statusCommand, "--pull-request=1")).toMatch(/failed, then superseded .* 512572f overwrote its lines/);
+  expect(await shown(statusCommand, "--pull-request=2")).toMatch(/not confirmed .* Signalman cannot verify/);
 });
 
 test("without a name it lists every GitRepo, and with an object's name one target", async () => {
   const { shown } = await historyTerminal(stagedHistories);
-  expect(await shown(history)).toMatchInlineSnapshot(`
+  expect(await shown(historyCommand)).toMatchInlineSnapshot(`
     "STARTED                  GITREPO  STAGE    COMMIT   OUTCOME   CHANGES  TITLE
     2026-11-02 22:00:00 UTC  pay      -        3ae9238  failed    #13      Rename web
       failed: 1/3 clusters failed: c1: spec.selector: field is immutable
@@ -85,12 +85,12 @@ test("without a name it lists every GitRepo, and with an object's name one targe
     Same for all: DURATION 60 s, AUTHOR The Octocat
     The history starts at 2026-11-02 10:00:00 UTC (for some stages, as late as 2026-11-02 11:00:00 UTC)."
   `);
-  expect(await shown(history, "shop.prod")).not.toContain("staging");
+  expect(await shown(historyCommand, "shop.prod")).not.toContain("staging");
 });
 
 test("--at says what ran then, and what was under way", async () => {
   const { shown } = await historyTerminal(stagedHistories);
-  expect(await shown(history, "--at", "10m", "ago")).toMatchInlineSnapshot(`
+  expect(await shown(historyCommand, "--at", "10m", "ago")).toMatchInlineSnapshot(`
     "At 2026-11-02 22:20:00 UTC, 10 min ago:
     GITREPO  STAGE    COMMIT   SINCE                    STATE           TITLE
     pay      -        78b3ba1  2026-11-02 11:01:00 UTC  failed 3ae9238  Take cards
@@ -99,7 +99,7 @@ test("--at says what ran then, and what was under way", async () => {
     shop     staging  224f844  2026-11-02 21:01:00 UTC  deployed        Add wish lists
     shop     prod     6ee34ae  2026-11-02 19:01:00 UTC  deployed        Revert "Cache prices""
   `);
-  expect(await shown(history, "--at", "2026-11-02 10:30")).toMatchInlineSnapshot(`
+  expect(await shown(historyCommand, "--at", "2026-11-02 10:30")).toMatchInlineSnapshot(`
     "At 2026-11-02 10:30:00 UTC, 12 h ago:
     GITREPO  STAGE    COMMIT   SINCE                    STATE     TITLE
     pay      -        unknown  -                        -
@@ -112,7 +112,7 @@ test("--at says what ran then, and what was under way", async () => {
 test("times are read and shown in the reader's zone", async () => {
   const { shown } = await historyTerminal(stagedHistories);
   vi.stubEnv("TZ", "Asia/Kolkata");
-  expect(await shown(history, "shop.prod", "--at", "2026-11-03 00:00")).toMatchInlineSnapshot(`
+  expect(await shown(historyCommand, "shop.prod", "--at", "2026-11-03 00:00")).toMatchInlineSnapshot(`
     "At 2026-11-03 00:00:00 +05:30, 4 h ago:
     STAGE  COMMIT   SINCE                       STATE     TITLE
     prod   64d7d56  2026-11-02 23:31:00 +05:30  deployed  Cache prices"
@@ -122,7 +122,7 @@ test("times are read and shown in the reader's zone", async () => {
 test("as JSON", async () => {
   const { run } = await historyTerminal([troubled]);
   const json = async (...args: string[]) =>
-    JSON.parse((await run(history, "shop", "-o", "json", ...args)).stdout) as Record<string, unknown[]>;
+    JSON.parse((await run(historyCommand, "shop", "-o", "json", ...args)).stdout) as Record<string, unknown[]>;
   const rollback = {
     gitRepo: "shop",
     rolledBackFrom: sampleCommit(3),
@@ -149,7 +149,7 @@ test("a wrong time or name says what to write", async () => {
     ["fleet-default/nothing"],
   ];
   const answers = [];
-  for (const args of calls) answers.push(await shown(history, ...args));
+  for (const args of calls) answers.push(await shown(historyCommand, ...args));
   expect(answers.join("\n")).toMatchInlineSnapshot(`
     "signalman history: --at "noonish" is not a valid time. Use a format such as '2h ago', 14:30, 'yesterday 14:30', '2026-11-23 14:30' or 2026-11-23T14:30:00Z. The time zone can be Z, UTC, or an offset such as +01:00. [InvalidSetting]
     exit 2

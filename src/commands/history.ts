@@ -1,16 +1,16 @@
-import { momentAnswer } from "./history/moment-answer.ts";
-import { parseTime } from "./history/parse-time.ts";
-import { rolloutsAnswer } from "./history/rollouts-answer.ts";
-import { withBundles } from "./history/with-bundles.ts";
-import { type Question, answerFromHistory } from "./terminal/answer-from-history.ts";
+import { buildPointInTimeOutput } from "./history/point-in-time.ts";
+import { parsePastTime } from "./history/parse-time.ts";
+import { buildRolloutsOutput } from "./history/rollout-list.ts";
+import { selectHistories } from "./history/selection.ts";
+import { type HistoryHandler, defineHistoryCommand } from "./terminal/history-command.ts";
 
 /** `history [APP]`: the rollouts, newest first. With `--at`: what ran at that time. */
-export const historyQuestion: Question = ({ askedTime }, view) => {
-  if (askedTime === "") return (found) => rolloutsAnswer(withBundles(found), view);
-  const time = parseTime(askedTime, view);
+export const historyHandler: HistoryHandler = ({ queryTime }, view) => {
+  if (queryTime === "") return (found) => buildRolloutsOutput(selectHistories(found), view);
+  const time = parsePastTime(queryTime, view);
   if ("problem" in time)
-    return { code: "InvalidSetting", message: `--at ${JSON.stringify(askedTime.slice(0, 100))} ${time.problem}` };
-  return (found) => momentAnswer(withBundles(found), time.ms, view);
+    return { code: "InvalidSetting", message: `--at ${JSON.stringify(queryTime.slice(0, 100))} ${time.problem}` };
+  return (found) => buildPointInTimeOutput(selectHistories(found), time.ms, view);
 };
 
-export const history = answerFromHistory("history", historyQuestion);
+export const historyCommand = defineHistoryCommand("history", historyHandler);

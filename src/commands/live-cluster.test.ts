@@ -20,7 +20,7 @@ test("an abort ends the wait for an unresponsive cluster at once", async () => {
   const stop = new AbortController();
   server.once("connection", () => stop.abort());
 
-  const look = LiveCluster.look(new KubernetesClient({ credentials, clock: systemClock }), {
+  const look = LiveCluster.load(new KubernetesClient({ credentials, clock: systemClock }), {
     checkinIntervalMs: 900_000,
     signal: stop.signal,
   });

@@ -1,30 +1,30 @@
 import { restoreStream } from "../core/delivery/storage/stored-stream.ts";
-import { attemptOf } from "../core/delivery/stream/receiver-position.ts";
+import { toAttemptId } from "../core/delivery/stream/receiver-position.ts";
 import type { StreamState } from "../core/delivery/stream/stream.ts";
-import { SecretValueUsers } from "../core/fleet/errors/error-source.ts";
+import { SecretValueTracker } from "../core/fleet/errors/error-source.ts";
 import { type GitRepoView, Inventory } from "../core/fleet/inventory.ts";
-import { project } from "../core/fleet/project.ts";
-import { type RolloutMemory, confirm } from "../core/verdict/tracking/memory.ts";
-import { memoryAmong } from "../core/state/restored-memory.ts";
+import { projectObject } from "../core/fleet/project.ts";
+import { type RolloutMemory, confirmCommit } from "../core/verdict/tracking/memory.ts";
+import { findStoredMemory } from "../core/state/restored-memory.ts";
 import { newMemory } from "../core/verdict/tracking/track.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";
 import { fromDeliveryObject } from "../kubernetes/delivery-object.ts";
 import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
 import type { KubernetesObject } from "../kubernetes/kubernetes-object.ts";
 import { listEach } from "../kubernetes/list-each.ts";
-import { missingKinds } from "../kubernetes/missing-kinds.ts";
+import { findMissingKinds } from "../kubernetes/missing-kinds.ts";
 import { resources } from "../kubernetes/resources.ts";
-import { fleetKinds, kindsWithout } from "../kubernetes/watch-fleet.ts";
+import { fleetKinds, listFleetKinds } from "../kubernetes/watch-fleet.ts";
 import { type GitRepoName, MissingGitRepoError } from "./missing-git-repo-error.ts";
-import { trackWithStandIns } from "../core/reconcile/deleted-bundles.ts";
-import { narrowed } from "../kubernetes/narrowed.ts";
+import { trackWithTombstones } from "../core/reconcile/deleted-bundles.ts";
+import { getListScope } from "../kubernetes/list-scope.ts";
 
 /** A GitRepo's current state, and the rollout memory that `run` stored, updated with that state. */
 export interface LiveGitRepo {
   readonly view: GitRepoView;
   readonly memory: RolloutMemory;
   /** False if `run` has stored no memory for the GitRepo, so its past is unknown. */
-  readonly isRemembered: boolean;
+  readonly hasStoredMemory: boolean;
 }
 
 /** A snapshot of all Fleet objects in the cluster, and of the streams that `run` stored. */
@@ -44,24 +44,24 @@ export class LiveCluster {
   }
 
   /** With `only`, reads no more than the verdict on that GitRepo needs. Throws KubernetesError if anything cannot be read. */
-  static async look(
+  static async load(
     client: KubernetesClient,
     { checkinIntervalMs, signal, only }: { checkinIntervalMs: number; signal: AbortSignal; only?: GitRepoName },
   ): Promise<LiveCluster> {
     const inventory = new Inventory();
     const deliveries: KubernetesObject[] = [];
-    const missing = await missingKinds(client, signal);
-    const secretValueUsers = new SecretValueUsers();
+    const missing = await findMissingKinds(client, signal);
+    const secretValueTracker = new SecretValueTracker();
     const read = (kind: keyof typeof fleetKinds) => {
       const { resource } = fleetKinds[kind];
       const onItem = (object: unknown) => {
-        const record = project(object, { kind, checkinIntervalMs, secretValueUsers });
+        const record = projectObject(object, { kind, checkinIntervalMs, secretValueTracker });
         if (record !== null) inventory.apply({ kind: "put", record });
       };
-      return listEach(client, { resource, onItem, ...(only && narrowed(kind, only)) }, signal);
+      return listEach(client, { resource, onItem, ...(only && getListScope(kind, only)) }, signal);
     };
     await read("Cluster");
-    const reads = kindsWithout(missing).flatMap(({ kind }) => (kind === "Cluster" ? [] : [read(kind)]));
+    const reads = listFleetKinds(missing).flatMap(({ kind }) => (kind === "Cluster" ? [] : [read(kind)]));
     const onDelivery = (object: unknown) => deliveries.push(object as KubernetesObject);
     const stored = listEach(
       client,
@@ -80,13 +80,14 @@ export class LiveCluster {
     const gitRepo = this.inventory.gitRepo(namespace, name);
     const view = gitRepo === null ? null : this.inventory.view(gitRepo.uid);
     if (view === null) throw new MissingGitRepoError({ namespace, name }, this.inventory.gitRepos());
-    const stored = memoryAmong(this.streams, view.gitRepo.uid);
+    const stored = findStoredMemory(this.streams, view.gitRepo.uid);
     const memory = stored ?? newMemory();
-    trackWithStandIns({ inventory: this.inventory, view, memory }, undefined, now);
+    trackWithTombstones({ inventory: this.inventory, view, memory }, undefined, now);
     // An attempt that `run` saw ready was confirmed, even if the restored memory does not show that.
-    const attempt = memory.key === null ? null : attemptOf(memory.key);
-    if (this.streams.some((it) => it.gitRepoUid === view.gitRepo.uid && it.journal.attempt === attempt)) confirm(memory, now);
-    return { view, memory, isRemembered: stored !== null };
+    const attempt = memory.key === null ? null : toAttemptId(memory.key);
+    if (this.streams.some((it) => it.gitRepoUid === view.gitRepo.uid && it.journal.attempt === attempt))
+      confirmCommit(memory, now);
+    return { view, memory, hasStoredMemory: stored !== null };
   }
 
   /** The state of a stream that `run` stored; null if there is none. */

@@ -1,5 +1,5 @@
-import { objectNameOf, sourceKindOf } from "../core/fleet/helm-op.ts";
-import { nearest } from "../core/text/suggest.ts";
+import { getObjectName, getSourceKind } from "../core/fleet/helm-op.ts";
+import { findClosestMatch } from "../core/text/suggest.ts";
 
 export interface GitRepoName {
   readonly namespace: string;
@@ -10,17 +10,18 @@ export interface GitRepoName {
 export class MissingGitRepoError extends Error {
   override readonly name = "MissingGitRepoError";
 
-  constructor(asked: GitRepoName, known: Iterable<GitRepoName>) {
-    const all = [...known];
+  constructor(requested: GitRepoName, existing: Iterable<GitRepoName>) {
+    const all = [...existing];
     // In another namespace, or a HelmOp in place of a GitRepo.
-    const bare = (it: GitRepoName) => objectNameOf(it.name);
-    const namesake = all.find((it) => it.name === asked.name) ?? all.find((it) => bare(it) === bare(asked));
-    const meant = namesake === undefined ? nearest(textOf(asked), all.map(textOf)) : textOf(namesake);
-    const remedy = meant === null ? 'See "kubectl get gitrepos -A".' : `Did you mean ${meant}?`;
-    super(`there is no ${sourceKindOf(asked.name)} ${textOf(asked)}. ${remedy}`);
+    const getBareName = (it: GitRepoName) => getObjectName(it.name);
+    const sameName = all.find((it) => it.name === requested.name) ?? all.find((it) => getBareName(it) === getBareName(requested));
+    const suggestion =
+      sameName === undefined ? findClosestMatch(formatName(requested), all.map(formatName)) : formatName(sameName);
+    const remedy = suggestion === null ? 'See "kubectl get gitrepos -A".' : `Did you mean ${suggestion}?`;
+    super(`there is no ${getSourceKind(requested.name)} ${formatName(requested)}. ${remedy}`);
   }
 }
 
-function textOf({ namespace, name }: GitRepoName): string {
+function formatName({ namespace, name }: GitRepoName): string {
   return `${namespace}/${name}`;
 }

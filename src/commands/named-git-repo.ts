@@ -1,13 +1,13 @@
-import { objectNameOf, sourceKindOf } from "../core/fleet/helm-op.ts";
+import { getObjectName, getSourceKind } from "../core/fleet/helm-op.ts";
 import { listEach } from "../kubernetes/list-each.ts";
 import { resources } from "../kubernetes/resources.ts";
 import type { Settings } from "../settings/settings.ts";
-import type { Call } from "./command.ts";
-import { nullIfForbidden, shownNamespace } from "./history-scope.ts";
+import type { CommandContext } from "./command.ts";
+import { nullIfForbidden, resolveNamespace } from "./history-scope.ts";
 import type { GitRepoName } from "./missing-git-repo-error.ts";
 
 /** The error if the name and `-n` give two namespaces; otherwise "". */
-export function namespaceConflict({ namespace, name }: GitRepoName, { shownNamespace: given }: Settings): string {
+export function checkNamespaceConflict({ namespace, name }: GitRepoName, { shownNamespace: given }: Settings): string {
   const isConflict = given !== "" && namespace !== "" && namespace !== given;
   return isConflict ? `${namespace}/${name} is not in the namespace ${given}. Omit -n.` : "";
 }
@@ -16,16 +16,19 @@ export function namespaceConflict({ namespace, name }: GitRepoName, { shownNames
  * Gives a name without a namespace that of `-n`, or else that of the context, as kubectl does. If the context's namespace has no
  * GitRepos, and only one other has this name, that one is meant.
  */
-export async function inItsNamespace(named: GitRepoName, { settings, connections, signal }: Call): Promise<GitRepoName> {
+export async function resolveGitRepoNamespace(
+  named: GitRepoName,
+  { settings, connections, signal }: CommandContext,
+): Promise<GitRepoName> {
   if (named.namespace !== "") return named;
   const client = await connections.kubernetes();
-  const namespace = shownNamespace(settings, client);
+  const namespace = resolveNamespace(settings, client);
   if (settings.shownNamespace !== "") return { ...named, namespace };
   const all: GitRepoName[] = [];
-  const resource = sourceKindOf(named.name) === "HelmOp" ? resources.helmOps : resources.gitRepos;
+  const resource = getSourceKind(named.name) === "HelmOp" ? resources.helmOps : resources.gitRepos;
   const onItem = (it: unknown) => all.push((it as { metadata: GitRepoName }).metadata);
   await listEach(client, { resource, onItem }, signal).catch(nullIfForbidden);
-  const [only, another] = all.filter((it) => it.name === objectNameOf(named.name));
+  const [only, another] = all.filter((it) => it.name === getObjectName(named.name));
   const isElsewhere = only !== undefined && another === undefined && all.every((it) => it.namespace !== namespace);
   return { ...named, namespace: isElsewhere ? only.namespace : namespace };
 }

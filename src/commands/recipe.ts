@@ -1,20 +1,20 @@
 import { readFile } from "node:fs/promises";
 import { basename } from "node:path";
-import { command } from "./command.ts";
-import { describeUnknownName, formatList } from "../settings/named-list.ts";
+import { defineCommand } from "./command.ts";
+import { describeUnknownName, formatNamedList } from "../settings/named-list.ts";
 
 const folder = new URL("../../docs/recipes/", import.meta.url);
 
 /** `recipe [NAME]`: prints a file of docs/recipes unchanged, or lists the recipes. */
-export const recipe = command("recipe", async ({ operands: [asked, ...others], stdout, misuse }) => {
-  if (others.length > 0) return misuse("specify only one recipe.");
+export const recipeCommand = defineCommand("recipe", async ({ operands: [requested, ...others], stdout, usageError }) => {
+  if (others.length > 0) return usageError("specify only one recipe.");
   const recipes = await readIndex();
   const names = recipes.map((it) => it.name);
   // The argument only selects a row of the index, so it cannot lead to a file outside the folder.
-  const found = recipes.find((it) => it.name === toName(asked ?? ""));
-  if (asked !== undefined && found === undefined)
-    return misuse(`${describeUnknownName("recipe", toName(asked), names)} Available: ${names.join(", ")}.`);
-  stdout.write(found === undefined ? formatList(recipes) : await readFile(new URL(found.file, folder), "utf8"));
+  const found = recipes.find((it) => it.name === toName(requested ?? ""));
+  if (requested !== undefined && found === undefined)
+    return usageError(`${describeUnknownName("recipe", toName(requested), names)} Available: ${names.join(", ")}.`);
+  stdout.write(found === undefined ? formatNamedList(recipes) : await readFile(new URL(found.file, folder), "utf8"));
   return 0;
 });
 

@@ -12,7 +12,7 @@ import { type KubernetesApi, startKubernetesApi } from "../../simulator/faces/ku
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../simulator/world/kubernetes-objects.ts";
 import { until } from "../../test/support/kubernetes/simulated-cluster.ts";
-import { record } from "./record.ts";
+import { recordCommand } from "./record.ts";
 import { readRecording } from "./replay/recording.ts";
 
 let folder: string;
@@ -40,7 +40,7 @@ async function ended(file: string, options: Options = {}): Promise<{ exitCode: n
   await writeFile(join(folder, "kubeconfig"), kubeconfig);
   const [stdout, stderr] = [new PassThrough(), new PassThrough()];
   const args = [file, `--kubeconfig=${join(folder, "kubeconfig")}`, ...(options.flags ?? [])];
-  const exitCode = await record({
+  const exitCode = await recordCommand({
     args,
     env: {},
     stdin: Readable.from([]),

@@ -2,97 +2,100 @@ import { once } from "node:events";
 import { open } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
-import { withoutCredentials } from "../core/fleet/without-credentials.ts";
+import { stripCredentials } from "../core/fleet/strip-credentials.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import type { KubernetesClient } from "../kubernetes/client.ts";
-import { tryList } from "../kubernetes/list-each.ts";
-import { missingKinds } from "../kubernetes/missing-kinds.ts";
+import { probeList } from "../kubernetes/list-each.ts";
+import { findMissingKinds } from "../kubernetes/missing-kinds.ts";
 import { Reflector } from "../kubernetes/reflector.ts";
-import { resourcePath } from "../kubernetes/resource-path.ts";
-import { kindsWithout, startReflectors } from "../kubernetes/watch-fleet.ts";
-import { clusterProblem } from "./cluster-problem.ts";
+import { toResourcePath } from "../kubernetes/resource-path.ts";
+import { listFleetKinds, startReflectors } from "../kubernetes/watch-fleet.ts";
+import { describeClusterError } from "./cluster-problem.ts";
 import { stripObject } from "./record/strip-object.ts";
-import { type Call, command } from "./command.ts";
-import { narrowed } from "../kubernetes/narrowed.ts";
+import { type CommandContext, defineCommand } from "./command.ts";
+import { getListScope } from "../kubernetes/list-scope.ts";
 
 /**
  * `record FILE`: writes the changes of the cluster's Fleet objects to a gzipped file until SIGINT or SIGTERM, for a bug report or
  * `replay`. Values, bundle contents and what errors may quote of a Secret are left out.
  * Exit codes: 0 success; 1 the cluster cannot be read or the file cannot be written; 2 wrong usage.
  */
-export const record = command("record", recordCluster, clusterProblem);
+export const recordCommand = defineCommand("record", recordCluster, describeClusterError);
 
-async function recordCluster(call: Call): Promise<number> {
-  const { operands, connections, signal, say, misuse } = call;
+async function recordCluster(call: CommandContext): Promise<number> {
+  const { operands, connections, signal, printNote, usageError } = call;
   const [file, ...others] = operands;
-  if (file === undefined || others.length > 0) return misuse("specify one output FILE, such as fleet.jsonl.gz.");
+  if (file === undefined || others.length > 0) return usageError("specify one output FILE, such as fleet.jsonl.gz.");
   const client = await connections.kubernetes();
   // Fail early on a forbidden kind. Its watch would never sync, and every change would be recorded as initial state.
-  const kinds = kindsWithout(await missingKinds(client, signal));
+  const kinds = listFleetKinds(await findMissingKinds(client, signal));
   const { shownNamespace } = call.settings;
   const tried = kinds.map(({ kind, resource }) => ({
     ...resource,
-    namespace: narrowed(kind, { namespace: shownNamespace }).namespace ?? "",
+    namespace: getListScope(kind, { namespace: shownNamespace }).namespace ?? "",
   }));
-  await Promise.all(tried.map((it) => tryList(client, it, signal)));
+  await Promise.all(tried.map((it) => probeList(client, it, signal)));
   const lines = await writeRecording({ client, kinds, file }, call);
-  say(`recorded ${lines} changes in ${file}`);
+  printNote(`recorded ${lines} changes in ${file}`);
   return 0;
 }
 
-interface Recorder {
+interface RecordOptions {
   readonly client: KubernetesClient;
-  readonly kinds: ReturnType<typeof kindsWithout>;
+  readonly kinds: ReturnType<typeof listFleetKinds>;
   readonly file: string;
 }
 
 /** Returns the number of recorded changes. Throws as soon as a write fails. */
-async function writeRecording({ client, kinds, file }: Recorder, { signal, say, settings }: Call): Promise<number> {
-  const unwritable = (error: Error) => {
+async function writeRecording(
+  { client, kinds, file }: RecordOptions,
+  { signal, printNote, settings }: CommandContext,
+): Promise<number> {
+  const throwWriteError = (error: Error) => {
     const message = `${file} cannot be written: ${error.message}. Choose a file in an existing, writable folder with free space.`;
     throw new Error(message, { cause: error });
   };
-  const output = await open(file, "w").catch(unwritable);
+  const output = await open(file, "w").catch(throwWriteError);
   const gzip = createGzip();
-  const written = pipeline(gzip, output.createWriteStream()).catch(unwritable);
+  const written = pipeline(gzip, output.createWriteStream()).catch(throwWriteError);
   const startedMs = systemClock.now();
-  const write = (line: unknown) => gzip.write(`${withoutCredentials(JSON.stringify(line))}\n`);
+  const write = (line: unknown) => gzip.write(`${stripCredentials(JSON.stringify(line))}\n`);
   const namespace = settings.shownNamespace || (client.namespace === "default" ? "fleet-default" : client.namespace);
   write({ meta: { fleet: "", scenario: "recorded", namespace, started: new Date(startedMs).toISOString(), git: [] } });
   let lines = 0;
   // All initial objects get time 0, however long the listing takes, so that replay has them all before it decides.
   let isSynced = false;
   const reflectors = startReflectors(kinds, ({ kind, resource, secretValueUsers, after }) => {
-    const known = new Set<string>();
-    const { labelSelector, ...address } = narrowed(kind, { namespace: settings.shownNamespace });
+    const seenUids = new Set<string>();
+    const { labelSelector, ...address } = getListScope(kind, { namespace: settings.shownNamespace });
     return new Reflector<unknown>({
       client,
       clock: systemClock,
       random: Math.random,
-      path: resourcePath(resource, address),
+      path: toResourcePath(resource, address),
       ...(labelSelector !== undefined && { labelSelector }),
       after,
       project: (object) => stripObject({ ...(object as object), kind }, secretValueUsers),
       onChange(change) {
-        const isKnown = known.has(change.uid);
-        if (change.kind === "put") known.add(change.uid);
-        else known.delete(change.uid);
-        if (change.kind !== "put") secretValueUsers.forget(change.uid);
+        const isKnown = seenUids.has(change.uid);
+        if (change.kind === "put") seenUids.add(change.uid);
+        else seenUids.delete(change.uid);
+        if (change.kind !== "put") secretValueUsers.delete(change.uid);
         const type = change.kind === "put" ? (isKnown ? "MODIFIED" : "ADDED") : "DELETED";
         const object = change.kind === "put" ? change.record : { kind, metadata: { uid: change.uid } };
         write({ ms: isSynced ? systemClock.now() - startedMs : 0, type, kind, object });
         lines += 1;
       },
-      onProblem: ({ path, message }) => say(`${path}: ${message}`),
+      onProblem: ({ path, message }) => printNote(`${path}: ${message}`),
       onRecovered: () => {},
     });
   });
-  const noteSynced = async () => {
+  const waitForSync = async () => {
     await Promise.all(reflectors.map((it) => it.reflector.synced));
     isSynced = true;
   };
-  void noteSynced();
-  say(`writing to ${file}; press Ctrl-C to stop`);
+  void waitForSync();
+  printNote(`writing to ${file}; press Ctrl-C to stop`);
   try {
     if (!signal.aborted) await Promise.race([once(signal, "abort"), written]);
   } finally {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { runCommand } from "../../test/repository/docs/run-command.ts";
 import { eventTypes } from "../core/notification/rule.ts";
-import { render } from "./render.ts";
+import { renderCommand } from "./render.ts";
 
 const chat = `apiVersion: signalman.dev/v1alpha1
 kind: Notification
@@ -32,7 +32,7 @@ spec:
 `;
 
 test("a request to the byte, secrets masked; the sample takes its name from gitRepos", async () => {
-  const ran = await runCommand(render, ["-", "--event", "GitRepoReady", "--destination", "chat"], chat);
+  const ran = await runCommand(renderCommand, ["-", "--event", "GitRepoReady", "--destination", "chat"], chat);
   expect(ran).toMatchInlineSnapshot(`
     {
       "exitCode": 0,
@@ -61,7 +61,7 @@ test.each([
   ["github.acme.example", "https://github.acme.example/api/v3", "https://github.acme.example/acme/shop.git"],
 ])("the sample is on the GitHub of GHE_HOST=%s", async (host, apiUrl, repository) => {
   const hook = `    - { name: event, webhook: { url: "https://hooks.example.com/event" } }\n`;
-  const { stdout, stderr } = await runCommand(render, ["-", "--event", "GitRepoReady"], chat + hook, { GHE_HOST: host });
+  const { stdout, stderr } = await runCommand(renderCommand, ["-", "--event", "GitRepoReady"], chat + hook, { GHE_HOST: host });
   expect(stderr).toBe("");
   expect(stdout).toContain(`POST ${apiUrl}/repos/acme/shop/statuses/`);
   expect(stdout).toContain(JSON.stringify(repository));
@@ -74,13 +74,13 @@ test.each([
   ["ClusterOffline", "team-shop/::cluster/c7"],
 ])("%s is shown in the stream that run would use", async (event, stream) => {
   const asking = chat.replace("    - name: chat\n", `    - name: chat\n      events: [${event}]\n`);
-  const { stdout } = await runCommand(render, ["-", `--event=${event}`, "--destination=chat"], asking);
+  const { stdout } = await runCommand(renderCommand, ["-", `--event=${event}`, "--destination=chat"], asking);
   expect(stdout).toContain(`signalman-stream: Notification/team-shop/deployments/chat:${stream}\n`);
 });
 
 test("one status for all GitRepos of a repository: the sample is the only one of them", async () => {
   const grouped = chat.replace("commitStatus: {}", "commitStatus: { group: repository }");
-  const { stdout } = await runCommand(render, ["-", "--event=GitRepoReady", "--destination=status"], grouped);
+  const { stdout } = await runCommand(renderCommand, ["-", "--event=GitRepoReady", "--destination=status"], grouped);
   expect(stdout.split("\n").find((it) => it.startsWith("{"))).toContain(
     '{"state":"success","description":"1/1 GitRepos deployed","context":"fleet/team-shop@main",',
   );
@@ -91,14 +91,14 @@ test("an account of its own: its requests go to the GitHub that it names, and it
     "        commitStatus: {}\n",
     "        commitStatus: {}\n        apiUrl: https://ghes.example.com/api/v3\n        auth: { tokenSecretRef: { name: ghes, key: token } }\n",
   );
-  const { stdout } = await runCommand(render, ["-", "--event=GitRepoReady", "--destination=status"], own);
+  const { stdout } = await runCommand(renderCommand, ["-", "--event=GitRepoReady", "--destination=status"], own);
   const [request, ...headers] = stdout.split("\n").slice(1);
   expect(request).toMatch(/^POST https:\/\/ghes\.example\.com\/api\/v3\/repos\/acme\/shop\/statuses\//);
   expect(headers).toContain("authorization: ***");
 });
 
 test("a status and a comment as GitHub would get them, one JSON line each", async () => {
-  const { stdout } = await runCommand(render, ["-", "--event=GitRepoFailed", "--output=json"], chat);
+  const { stdout } = await runCommand(renderCommand, ["-", "--event=GitRepoFailed", "--output=json"], chat);
   const lines = stdout
     .trimEnd()
     .split("\n")
@@ -116,7 +116,7 @@ test("a status and a comment as GitHub would get them, one JSON line each", asyn
 });
 
 test.each(eventTypes)("%s is rendered, or it is said why nothing is sent", async (event) => {
-  const { stdout, stderr, exitCode } = await runCommand(render, ["-", "--event", event], chat);
+  const { stdout, stderr, exitCode } = await runCommand(renderCommand, ["-", "--event", event], chat);
   expect(exitCode).toBe(0);
   for (const name of ["status", "pr", "chat"]) expect(stdout + stderr).toContain(`destination "${name}"`);
 });
@@ -131,7 +131,7 @@ describe("why nothing is sent", () => {
       "it does not subscribe to GitRepoReady, only to GitRepoFailed",
     ],
   ])("%s", async (_, text, why) => {
-    const { stdout, stderr } = await runCommand(render, ["-", "--event=GitRepoReady", "--destination=chat"], text);
+    const { stdout, stderr } = await runCommand(renderCommand, ["-", "--event=GitRepoReady", "--destination=chat"], text);
     expect({ stdout, stderr }).toEqual({
       stdout: "",
       stderr: `signalman render: Notification team-shop/deployments, destination "chat" sends nothing: ${why}\n`,
@@ -147,7 +147,7 @@ test("each target has its own requests, with what it overrides", async () => {
         - name: chat
           webhook: { url: "https://hooks.example.com/prod" }
 `;
-  const { stdout } = await runCommand(render, ["-", "--event=GitRepoReady", "--destination=chat"], chat + targets);
+  const { stdout } = await runCommand(renderCommand, ["-", "--event=GitRepoReady", "--destination=chat"], chat + targets);
   expect(stdout.split("\n").filter((it) => /^(###|POST|authorization)/.test(it))).toMatchInlineSnapshot(`
     [
       "### Notification team-shop/deployments, destination "chat", target "prod"",
@@ -171,7 +171,7 @@ describe("what is wrong", () => {
     ];
     const told: string[] = [];
     for (const args of calls) {
-      const { exitCode, stdout, stderr } = await runCommand(render, args, chat);
+      const { exitCode, stdout, stderr } = await runCommand(renderCommand, args, chat);
       told.push(`${exitCode} ${stdout}${stderr}`);
     }
     expect(told.join("")).toMatchInlineSnapshot(`
@@ -186,14 +186,14 @@ describe("what is wrong", () => {
   });
 
   test("with --event: one of Fleet's states leads to the matching event", async () => {
-    expect(await runCommand(render, ["-", "--event=BundleReady"], chat)).toMatchObject({
+    expect(await runCommand(renderCommand, ["-", "--event=BundleReady"], chat)).toMatchObject({
       exitCode: 2,
       stderr: 'signalman render: --event "BundleReady" is not an event type. Did you mean "BundleDeployed"? [InvalidSetting]\n',
     });
   });
 
   test("with a Notification: as `check` says it, and 1", async () => {
-    const ran = await runCommand(render, ["-", "--event=GitRepoReady"], chat.replace("https", "ftp"));
+    const ran = await runCommand(renderCommand, ["-", "--event=GitRepoReady"], chat.replace("https", "ftp"));
     expect(ran).toMatchObject({ exitCode: 1, stdout: "" });
     expect(ran.stderr).toContain("[InvalidUrl]");
   });

@@ -1,38 +1,38 @@
-import { oneLine } from "../core/text/one-line.ts";
+import { toOneLine } from "../core/text/one-line.ts";
 import { traceRule } from "../core/notification/resolving/trace-rule.ts";
-import { isMerged, originsJson, originsText } from "./explain/rule-origins.ts";
-import type { ShownRequest } from "./assumed-io.ts";
-import { codeOf, renderTrial } from "./render/render-trial.ts";
-import { shownRequest } from "./render/shown-request.ts";
-import { titleOf, type Trial } from "./render/trial.ts";
-import { type TrialCall, withTrials } from "./render/with-trials.ts";
+import { isMergedRule, toOriginsJson, formatOrigins } from "./explain/rule-origins.ts";
+import type { ShownRequest } from "./dry-run-io.ts";
+import { getFailureCode, renderTestMessage } from "./render/render-test-message.ts";
+import { formatRequestBlock } from "./render/format-request.ts";
+import { formatTestTitle, type TestMessage } from "./render/test-message.ts";
+import { type TestCommandContext, defineTestMessageCommand } from "./render/test-message-command.ts";
 
 /**
  * `render FILE… --event E`: prints the HTTP requests that Notifications would send for a sample rollout, or for the rollout of
  * `--gitrepo`. Sends nothing. Bodies are exact; secrets are shown as `***`.
  * Exit codes: 0 success; 1 a Notification is invalid or a request cannot be built; 2 wrong usage or an unreadable file.
  */
-export const render = withTrials("render", async (call) => {
-  const { trials, stdout, say } = call;
+export const renderCommand = defineTestMessageCommand("render", async (call) => {
+  const { tests, stdout, printNote } = call;
   let exitCode = 0;
-  for (const trial of trials) {
-    const { requests, silence, failure } = await renderTrial(trial, call);
-    for (const request of requests) stdout.write(shown(request, trial, call));
-    if (silence !== "") say(`${titleOf(trial)} sends nothing: ${oneLine(silence)}`);
+  for (const test of tests) {
+    const { requests, skipReason, failure } = await renderTestMessage(test, call);
+    for (const request of requests) stdout.write(formatOutput(request, test, call));
+    if (skipReason !== "") printNote(`${formatTestTitle(test)} sends nothing: ${toOneLine(skipReason)}`);
     if (failure === null) continue;
-    say(`${titleOf(trial)}: ${oneLine(failure.reason)} [${codeOf(failure)}]`);
+    printNote(`${formatTestTitle(test)}: ${toOneLine(failure.reason)} [${getFailureCode(failure)}]`);
     exitCode = 1;
   }
   return exitCode;
 });
 
 /** As a block of an `.http` file, or as one line of JSON. A destination that is written in several places shows them. */
-function shown(request: ShownRequest, trial: Trial, { settings, notifications }: TrialCall): string {
-  const { rule } = trial;
+function formatOutput(request: ShownRequest, test: TestMessage, { settings, notifications }: TestCommandContext): string {
+  const { rule } = test;
   const traced = traceRule(rule, notifications);
-  const showsOrigins = isMerged({ rule, traced });
-  if (settings.renderOutput === "text") return shownRequest(request, trial, showsOrigins ? originsText(traced, "# ") : "");
+  const showsOrigins = isMergedRule({ rule, traced });
+  if (settings.renderOutput === "text") return formatRequestBlock(request, test, showsOrigins ? formatOrigins(traced, "# ") : "");
   const { notification, destination, target } = rule;
-  const origins = showsOrigins && originsJson({ rule, traced });
+  const origins = showsOrigins && toOriginsJson({ rule, traced });
   return `${JSON.stringify({ notification, destination, target, event: settings.event, request, ...origins })}\n`;
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { runCommand } from "../../test/repository/docs/run-command.ts";
-import { replay } from "./replay.ts";
+import { replayCommand } from "./replay.ts";
 import type { ReplayedRequest } from "./replay/replay-recording.ts";
 
 const recording = "test/recordings/0.16.1-01-first-deploy.jsonl.gz";
@@ -18,7 +18,7 @@ spec:
     - name: status
       github: { commitStats: {} }
 `;
-  expect(await runCommand(replay, [recording, "--notification", "-"], wrong)).toMatchInlineSnapshot(`
+  expect(await runCommand(replayCommand, [recording, "--notification", "-"], wrong)).toMatchInlineSnapshot(`
     {
       "exitCode": 1,
       "stderr": "-:7:17: spec.destinations[0].github.commitStats: Unknown field "commitStats". Did you mean "commitStatus"? [UnknownField]
@@ -39,7 +39,7 @@ spec:
     - { name: hook, when: 'installation == "prod"', webhook: { url: "https://hooks.example.com/x" } }
 `;
   const played = async (name: string) =>
-    (await runCommand(replay, [recording, "--notification", "-", `--name=${name}`], notification)).stdout;
+    (await runCommand(replayCommand, [recording, "--notification", "-", `--name=${name}`], notification)).stdout;
   const stdout = await played("prod");
   for (const it of ['"context":"prod/fleet/', '"installation":"prod"', '"signalman-stream":"prod/Notification/'])
     expect(stdout).toContain(it);
@@ -47,12 +47,12 @@ spec:
 });
 
 test("a file without a Notification, or none at all, is misuse", async () => {
-  expect(await runCommand(replay, [recording, "--notification", "/nowhere.yaml"])).toMatchObject({
+  expect(await runCommand(replayCommand, [recording, "--notification", "/nowhere.yaml"])).toMatchObject({
     exitCode: 2,
     stderr: "signalman replay: /nowhere.yaml cannot be read: it does not exist (ENOENT). [WrongArguments]\n",
   });
-  expect(await runCommand(replay, [recording, "--notification", "-"], "kind: ConfigMap\n")).toMatchObject({ exitCode: 2 });
-  expect(await runCommand(replay, [recording])).toMatchObject({
+  expect(await runCommand(replayCommand, [recording, "--notification", "-"], "kind: ConfigMap\n")).toMatchObject({ exitCode: 2 });
+  expect(await runCommand(replayCommand, [recording])).toMatchObject({
     exitCode: 2,
     stderr: "signalman replay: specify at least one recording and one --notification FILE. [WrongArguments]\n",
   });
@@ -63,7 +63,7 @@ test("each message that a problem blocks is reported once on standard error", as
     - { name: hook, webhook: { url: "https://hooks.example.com/x", format: template, body: '{"next": {{#if previousCommit}}1{{/if}}}' } }
     - { name: when, when: "pullRequests[3].number > 1", webhook: { url: "https://hooks.example.com/y" } }`;
   const { exitCode, stderr, stdout } = await runCommand(
-    replay,
+    replayCommand,
     [recording, "--notification", "-"],
     notification("", destinations),
   );
@@ -93,7 +93,7 @@ test.each(["https://gitlab.com/group/sub/s01", "https://gitlab.com/acme/s01", "h
   "%s is on no GitHub, and what run would not send is not shown",
   async (repository) => {
     const file = await movedTo(repository);
-    const { exitCode, stdout, stderr } = await runCommand(replay, [file, "--notification", "-"], notification("", status));
+    const { exitCode, stdout, stderr } = await runCommand(replayCommand, [file, "--notification", "-"], notification("", status));
     expect({ exitCode, stdout }).toEqual({ exitCode: 1, stdout: "" });
     expect(stderr).toContain(`Signalman connects to GitHub on github.com, not to ${new URL(repository).host}`);
     expect(stderr).toContain("[NotInstalled]");
@@ -103,7 +103,7 @@ test.each(["https://gitlab.com/group/sub/s01", "https://gitlab.com/acme/s01", "h
 test("GHE_HOST says which GitHub run speaks to; without it the recording's own is taken", async () => {
   const file = await movedTo("https://github.acme.example/acme/s01");
   const urlsWith = async (env: Record<string, string>) => {
-    const { stdout } = await runCommand(replay, [file, "--notification", "-"], notification("", status), env);
+    const { stdout } = await runCommand(replayCommand, [file, "--notification", "-"], notification("", status), env);
     return new Set([...stdout.matchAll(/"url":"(.*?)\/repos\//g)].map(([, url]) => url));
   };
   expect(await urlsWith({})).toEqual(new Set(["https://github.acme.example/api/v3"]));
@@ -115,7 +115,7 @@ test("a Notification that is about none of the recording's GitRepos is named", a
   const destinations = `
     - { name: hook, webhook: { url: "https://hooks.example.com/x" } }`;
   const elsewhere = notification("namespace: elsewhere", destinations);
-  expect(await runCommand(replay, [recording, "--notification", "-"], elsewhere)).toMatchInlineSnapshot(`
+  expect(await runCommand(replayCommand, [recording, "--notification", "-"], elsewhere)).toMatchInlineSnapshot(`
     {
       "exitCode": 0,
       "stderr": "signalman replay: Notification elsewhere/deployments selects no GitRepo in the recording: it selects GitRepos in its own namespace that match spec.gitRepos, and the recording has fleet-default/s01
@@ -131,7 +131,7 @@ async function replayedAs(name: string, events: string): Promise<readonly string
     - { name: hook, events: [${events}], webhook: { url: "https://hooks.example.com/x" } }
     - { name: gate, github: { commitStatus: { healthyFor: 2h } } }`;
   const args = [`test/recordings/${name}.jsonl.gz`, "--notification", "-"];
-  const { stdout } = await runCommand(replay, args, notification("", destinations));
+  const { stdout } = await runCommand(replayCommand, args, notification("", destinations));
   const requests = stdout
     .trimEnd()
     .split("\n")

@@ -4,7 +4,7 @@ import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import type { ReceiverWorld } from "../../simulator/world/receiver.ts";
 import { runCommand } from "../../test/repository/docs/run-command.ts";
 import { type SendStage, startSendStage } from "../../test/support/samples/send-stage.ts";
-import { send } from "./send.ts";
+import { sendCommand } from "./send.ts";
 
 const notificationTo = (url: string) => `apiVersion: signalman.dev/v1alpha1
 kind: Notification
@@ -32,7 +32,7 @@ afterEach(() => stage.stop());
 
 async function sent(...flags: readonly string[]) {
   const allow = ["--allow-egress=127.0.0.0/8", `--kubeconfig=${stage.kubeconfig}`];
-  const ran = await runCommand(send, ["-", "--event=GitRepoReady", ...allow, ...flags], notificationTo(stage.receiverUrl));
+  const ran = await runCommand(sendCommand, ["-", "--event=GitRepoReady", ...allow, ...flags], notificationTo(stage.receiverUrl));
   const stable = (text: string) =>
     text.replaceAll(stage.receiverUrl, "http://hooks").replaceAll(new URL(stage.receiverUrl).host, "hooks");
   return { ...ran, stdout: stable(ran.stdout), stderr: stable(ran.stderr) };
@@ -186,7 +186,7 @@ kind: Notification
 metadata: { name: deployments, namespace: fleet-default }
 spec: { destinations: [{ name: one, webhook: { url: "${stage.receiverUrl}" } }, { name: other, webhook: { url: "${stage.receiverUrl}" } }] }
 `;
-  const running = send({
+  const running = sendCommand({
     args: ["-", "--event=GitRepoReady", "--allow-egress=127.0.0.0/8"],
     env: { KUBECONFIG: stage.kubeconfig },
     stdin: Readable.from([Buffer.from(twice)]),
@@ -207,11 +207,11 @@ spec: { destinations: [{ name: one, webhook: { url: "${stage.receiverUrl}" } }, 
 
 test("a blocked request is marked as not sent, and the remedy is a flag that works", async () => {
   const args = ["-", "--event=GitRepoReady", "--destination=plain"];
-  const { exitCode, stdout, stderr } = await runCommand(send, args, notificationTo(stage.receiverUrl));
+  const { exitCode, stdout, stderr } = await runCommand(sendCommand, args, notificationTo(stage.receiverUrl));
   expect([exitCode, stdout.trimEnd().split("\n").at(-1)]).toEqual([1, "# not sent"]);
   expect(stderr).toContain("is a loopback address. Add --allow-egress 127.0.0.1. [EgressRefused]");
   expect(stage.receiver.requests).toEqual([]);
-  const allowed = await runCommand(send, [...args, "--allow-egress", "127.0.0.1"], notificationTo(stage.receiverUrl));
+  const allowed = await runCommand(sendCommand, [...args, "--allow-egress", "127.0.0.1"], notificationTo(stage.receiverUrl));
   expect(allowed.exitCode).toBe(0);
 });
 

@@ -8,8 +8,8 @@ import {
   samplePullRequest,
 } from "../../test/support/samples/rollout-history.ts";
 import { stagedHistories, stagedNowMs } from "../../test/support/samples/staged-histories.ts";
-import { history } from "./history.ts";
-import { status } from "./status.ts";
+import { historyCommand } from "./history.ts";
+import { statusCommand } from "./status.ts";
 
 const ofTeam = sampleHistory({
   namespace: "team-a",
@@ -32,7 +32,7 @@ const everything = [...stagedHistories, ofTeam];
 describe("the table of apps and stages", () => {
   test("has trouble first, and needs only one list of each kind", async () => {
     const { shown, api } = await historyTerminal(everything);
-    expect(await shown(status, "-n", "fleet-default")).toMatchInlineSnapshot(`
+    expect(await shown(statusCommand, "-n", "fleet-default")).toMatchInlineSnapshot(`
       "APP   STAGE    RUNNING  SINCE       STATE           GATE                  TITLE
       pay   -        78b3ba1  11 h ago    failed 3ae9238  -                     Rename web
         for 29 min: 1/3 clusters failed: c1: spec.selector: field is immutable
@@ -62,7 +62,7 @@ describe("the table of apps and stages", () => {
       sampleHistory({ gitRepo: "new", rollouts: [rollout(13, { outcome: "failed" })] }),
       sampleHistory({ gitRepo: "old", running: undefined, current: { ...current, state: "removed" } }),
     ]);
-    expect(await shown(status)).toMatchInlineSnapshot(`
+    expect(await shown(statusCommand)).toMatchInlineSnapshot(`
       "APP   STAGE    RUNNING  SINCE          STATE              TITLE
       new   -        unknown  -              failed 3ae9238     Change 13 (#13)
         for 29 min: 1/3 clusters failed: c1: Deployment.apps "web": spec.selector: field is immutable
@@ -73,7 +73,7 @@ describe("the table of apps and stages", () => {
       old   -        none     -              removed
         for 11 h"
     `);
-    expect(await shown(status, "cart-prod")).toMatchInlineSnapshot(`
+    expect(await shown(statusCommand, "cart-prod")).toMatchInlineSnapshot(`
       "APP   STAGE    RUNNING  SINCE          STATE              TITLE
       cart  staging  78b3ba1  11 h ago       deploying 3ae9238  Change 13 (#13)
         for 30 min: Change 13 (#13)
@@ -86,7 +86,7 @@ describe("the table of apps and stages", () => {
 
   test("as JSON", async () => {
     const { run } = await historyTerminal(everything);
-    const { apps } = JSON.parse((await run(status, "fleet-default/shop", "-o", "json")).stdout) as { apps: unknown };
+    const { apps } = JSON.parse((await run(statusCommand, "fleet-default/shop", "-o", "json")).stdout) as { apps: unknown };
     const running = { commit: sampleCommit(12), title: "Add wish lists", sinceTime: "2026-11-02T21:01:00.000Z" };
     const stages = [
       { target: "staging", running, gate: { state: "pending" } },
@@ -121,37 +121,37 @@ test.each([
   [["gitrepo/pay"], "pay"],
 ])("%j shows %s", async (args, names) => {
   const { run } = await historyTerminal(everything);
-  const { apps } = JSON.parse((await run(status, ...args, "-ojson")).stdout) as { apps: readonly { name: string }[] };
+  const { apps } = JSON.parse((await run(statusCommand, ...args, "-ojson")).stdout) as { apps: readonly { name: string }[] };
   expect(apps.map((it) => it.name).join(" ")).toBe(names);
 });
 
 test("without -n, the table names the namespaces, and a reader who may not list all gets that of the context", async () => {
   const { shown, api } = await historyTerminal(everything);
-  expect(await shown(status)).toMatch(/^NAMESPACE .*^team-a +blog/ms);
+  expect(await shown(statusCommand)).toMatch(/^NAMESPACE .*^team-a +blog/ms);
   const fault = { kind: "status", code: 403, reason: "Forbidden", message: "forbidden" } as const;
   api.faults.add({ fault, when: (it) => !it.path.includes("/namespaces/") });
-  expect(await shown(status, "--context", "team")).toMatch(/^APP .*\nblog .*$/);
-  expect(await shown(status, "-A")).toMatch(/specify one with -n.*\nexit 1$/);
+  expect(await shown(statusCommand, "--context", "team")).toMatch(/^APP .*\nblog .*$/);
+  expect(await shown(statusCommand, "-A")).toMatch(/specify one with -n.*\nexit 1$/);
 });
 
 test("history finds the fleet if the namespace of the context has none, unless -n names it", async () => {
   const { shown, api } = await historyTerminal(stagedHistories);
-  expect(await shown(history, "shop", "--context", "team")).toBe(await shown(history, "shop"));
-  expect(await shown(history, "-n", "team-a")).toContain("the namespace team-a has no rollout history");
+  expect(await shown(historyCommand, "shop", "--context", "team")).toBe(await shown(historyCommand, "shop"));
+  expect(await shown(historyCommand, "-n", "team-a")).toContain("the namespace team-a has no rollout history");
   const fault = { kind: "status", code: 403, reason: "Forbidden", message: "forbidden" } as const;
   api.faults.add({ fault, when: (it) => !it.path.includes("/namespaces/") });
-  expect(await shown(history, "--context", "team")).toContain("the namespace team-a has no rollout history");
+  expect(await shown(historyCommand, "--context", "team")).toContain("the namespace team-a has no rollout history");
 });
 
 test("history stays in the namespace of the context if that has one", async () => {
   const { shown } = await historyTerminal(everything);
-  expect(await shown(history, "--context", "team")).toBe(await shown(history, "-n", "team-a"));
+  expect(await shown(historyCommand, "--context", "team")).toBe(await shown(historyCommand, "-n", "team-a"));
 });
 
 describe("where a change is", () => {
   test("the same number in two repositories gets two tables", async () => {
     const { shown } = await historyTerminal(everything);
-    expect(await shown(status, "-A", "--pull-request", "12")).toMatchInlineSnapshot(`
+    expect(await shown(statusCommand, "-A", "--pull-request", "12")).toMatchInlineSnapshot(`
       "github.com/acme/shop #12 Add wish lists
       APP   STAGE    STATE             SINCE       DETAIL
       shop  staging  deployed          89 min ago  in rollout 224f844
@@ -168,8 +168,8 @@ describe("where a change is", () => {
   test("a reverted or failed one does not run, and one before the history is not known", async () => {
     const { shown } = await historyTerminal(stagedHistories);
     const answers = [];
-    for (const number of ["9", "13", "7"]) answers.push(await shown(status, "--pull-request", number));
-    answers.push(await shown(status, "--commit", "abcdef0"));
+    for (const number of ["9", "13", "7"]) answers.push(await shown(statusCommand, "--pull-request", number));
+    answers.push(await shown(statusCommand, "--commit", "abcdef0"));
     expect(answers.join("\n\n")).toMatchInlineSnapshot(`
       "github.com/acme/shop #9 Cache prices
       APP   STAGE    STATE
@@ -209,7 +209,7 @@ describe("where a change is", () => {
       [`--commit=https://github.com/acme/shop/commit/${sampleCommit(12)}`]: [shop],
     };
     for (const [flag, repositories] of Object.entries(typed)) {
-      const { changes } = JSON.parse((await run(status, "-A", flag, "-o=json")).stdout) as { changes: unknown };
+      const { changes } = JSON.parse((await run(statusCommand, "-A", flag, "-o=json")).stdout) as { changes: unknown };
       expect(changes, flag).toMatchObject(repositories.map((repository) => ({ repository, pullRequest: 12 })));
     }
   });
@@ -217,16 +217,16 @@ describe("where a change is", () => {
   test("an app that only runs the commit is listed if no other app was changed by it", async () => {
     const running = { commit: sampleCommit(12), title: "", sinceMs: 0 };
     const { shown } = await historyTerminal([...stagedHistories, sampleHistory({ gitRepo: "idle", running })]);
-    expect(await shown(status, "--pull-request=12")).not.toContain("idle");
-    expect(await shown(status, "idle", `--commit=${running.commit}`)).toMatch(/^idle +no change/m);
+    expect(await shown(statusCommand, "--pull-request=12")).not.toContain("idle");
+    expect(await shown(statusCommand, "idle", `--commit=${running.commit}`)).toMatch(/^idle +no change/m);
   });
 
   test("an app whose failed rollout only ended with the pull request's commit is not listed", async () => {
     const pullRequests = [samplePullRequest(11)];
     const rollouts = [rollout(12, { outcome: "failed", pullRequests, isCommitIdle: true }), rollout(1)];
     const { shown } = await historyTerminal([...stagedHistories, sampleHistory({ gitRepo: "idle", paths: ["idle"], rollouts })]);
-    expect(await shown(status, "--pull-request=12")).not.toContain("idle");
-    expect(await shown(status, "--pull-request=11")).toMatch(/^idle +failed/m);
+    expect(await shown(statusCommand, "--pull-request=12")).not.toContain("idle");
+    expect(await shown(statusCommand, "--pull-request=11")).toMatch(/^idle +failed/m);
   });
 
   test("a HelmOp's version is followed like a commit", async () => {
@@ -234,7 +234,7 @@ describe("where a change is", () => {
     const { shown } = await historyTerminal([
       sampleHistory({ gitRepo: "helmop/db", repo: "oci://example.com/db", rollouts: versions }),
     ]);
-    expect(await shown(status, "helmop/db", "--commit", "1.2.1")).toMatchInlineSnapshot(`
+    expect(await shown(statusCommand, "helmop/db", "--commit", "1.2.1")).toMatchInlineSnapshot(`
       "oci://example.com/db 1.2.1
       APP        STATE                    SINCE     DETAIL
       helmop/db  deployed, later changed  12 h ago  a later commit may have undone it; the stage is
@@ -255,7 +255,7 @@ test("wrong usage says what is allowed, and asks no cluster", async () => {
     ["--context", "taem"],
   ];
   const answers = [];
-  for (const args of calls) answers.push(await shown(status, ...args));
+  for (const args of calls) answers.push(await shown(statusCommand, ...args));
   expect(answers.join("\n")).toMatchInlineSnapshot(`
     "signalman status: --pull-request "twelve" is not a pull request. Use 12, '#12', acme/shop#12, or its URL. [InvalidSetting]
     exit 2

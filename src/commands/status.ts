@@ -1,57 +1,75 @@
-import { type App, appsOf, formerAmong, formerWholesOf, presentAppsOf } from "../core/history/questions/apps.ts";
-import { bundleAppsOf } from "../core/history/questions/bundle-apps.ts";
-import { clusterNamesOf, contentsOf } from "../core/history/questions/on-cluster.ts";
+import {
+  type HistoryApp,
+  buildGitRepoApps,
+  listRetiredHistories,
+  listRetiredAllClusterHistories,
+  buildCurrentApps,
+} from "../core/history/queries/apps.ts";
+import { buildBundleApps } from "../core/history/queries/bundle-apps.ts";
+import { listAppClusterNames, getClusterContents } from "../core/history/queries/on-cluster.ts";
 import type { RolloutHistory } from "../core/history/rollout-history.ts";
-import { nearest } from "../core/text/suggest.ts";
-import { appsAnswer, clusterAnswer } from "./status/apps-answer.ts";
-import { changeAnswer } from "./status/change-answer.ts";
-import { type Found, type Question, answerFromHistory } from "./terminal/answer-from-history.ts";
-import { type AskedChange, findChanges } from "../core/history/questions/find-changes.ts";
-import type { Apps } from "./status/apps-json.ts";
+import { findClosestMatch } from "../core/text/suggest.ts";
+import { buildAppsOutput, buildClusterOutput } from "./status/apps-table.ts";
+import { buildChangeOutput } from "./status/change-table.ts";
+import { type HistoryLookup, type HistoryHandler, defineHistoryCommand } from "./terminal/history-command.ts";
+import { type ChangeQuery, findHistoryChanges } from "../core/history/queries/find-changes.ts";
+import type { StatusApps } from "./status/apps-json.ts";
 
 /**
  * `status [APP]`: what runs on each stage of each app. With `--cluster`: what runs there. With `--pull-request` or
  * `--commit`: where that change is.
  */
-export const statusQuestion: Question = ({ askedPullRequest, askedCommit, askedCluster }, view) => {
-  const flags = { "--pull-request": askedPullRequest, "--commit": askedCommit, "--cluster": askedCluster || null };
+export const statusHandler: HistoryHandler = ({ queryPullRequest, queryCommit, queryCluster }, view) => {
+  const flags = { "--pull-request": queryPullRequest, "--commit": queryCommit, "--cluster": queryCluster || null };
   const [one, other] = Object.entries(flags).flatMap(([flag, value]) => (value === null ? [] : flag));
   if (other !== undefined)
     return { code: "SettingConflict", message: `${one} and ${other} cannot be used together. Remove one of them.` };
-  const asked = askedPullRequest ?? askedCommit;
-  return ({ all, named, cluster, present }: Found) => {
-    const gitRepoApps = presentAppsOf(all, present);
-    const dividesLabelled = asked !== null || named?.some((it) => it.whole !== undefined) === true;
-    const shown = appsWith(named ?? all, bundleAppsOf(gitRepoApps, { dividesLabelled }));
-    const wholes = appsWith(
-      (named ?? all).map((it) => it.whole ?? it),
+  const changeRef = queryPullRequest ?? queryCommit;
+  return ({ all, named, cluster, present }: HistoryLookup) => {
+    const gitRepoApps = buildCurrentApps(all, present);
+    const splitsLabelled = changeRef !== null || named?.some((it) => it.parent !== undefined) === true;
+    const shown = filterByHistories(named ?? all, buildBundleApps(gitRepoApps, { dividesLabelled: splitsLabelled }));
+    const wholes = filterByHistories(
+      (named ?? all).map((it) => it.parent ?? it),
       gitRepoApps,
     );
-    if (asked !== null) return changeAnswer(appsKnowing(asked, { shown, wholes }, all), asked, view);
-    if (cluster === "") return appsAnswer({ shown, wholes }, { showsLacking: named !== null }, view);
-    const { apps, unlistedCount } = contentsOf(shown, cluster, present);
+    if (changeRef !== null)
+      return buildChangeOutput(addLegacyApps(changeRef, { shown, gitRepoApps: wholes }, all), changeRef, view);
+    if (cluster === "") return buildAppsOutput({ shown, gitRepoApps: wholes }, { showsMissing: named !== null }, view);
+    const { apps, unlistedCount } = getClusterContents(shown, cluster, present);
     if (apps.length > 0)
-      return clusterAnswer({ shown: apps, wholes: contentsOf(wholes, cluster, present).apps }, { cluster, unlistedCount }, view);
-    const meant = nearest(cluster, clusterNamesOf(shown));
+      return buildClusterOutput(
+        { shown: apps, gitRepoApps: getClusterContents(wholes, cluster, present).apps },
+        { cluster, unlistedCount },
+        view,
+      );
+    const suggestion = findClosestMatch(cluster, listAppClusterNames(shown));
     const remedy =
-      meant === null ? "Its GitRepos may be in another namespace (use -A) or may have no history." : `Did you mean ${meant}?`;
+      suggestion === null
+        ? "Its GitRepos may be in another namespace (use -A) or may have no history."
+        : `Did you mean ${suggestion}?`;
     return `no history includes the cluster ${cluster}. ${remedy}`;
   };
 };
 
-export const status = answerFromHistory("status", statusQuestion);
+export const statusCommand = defineHistoryCommand("status", statusHandler);
 
 /** Only a GitRepo's former history knows the changes from before its stages had histories of their own. */
-function appsKnowing(asked: AskedChange, apps: Apps, all: readonly RolloutHistory[]): Apps {
-  const histories = apps.wholes.flatMap(({ stages }) => stages.map((it) => it.history));
-  const former = formerWholesOf(histories, formerAmong(all));
-  if (former.length === 0 || findChanges(histories, asked).length > 0 || findChanges(former, asked).length === 0) return apps;
-  const wholes = appsOf([...histories, ...former.map((it) => ({ ...it, isFormer: true }) as const)]);
-  return { shown: wholes, wholes };
+function addLegacyApps(changeRef: ChangeQuery, apps: StatusApps, all: readonly RolloutHistory[]): StatusApps {
+  const histories = apps.gitRepoApps.flatMap(({ stages }) => stages.map((it) => it.history));
+  const legacy = listRetiredAllClusterHistories(histories, listRetiredHistories(all));
+  if (
+    legacy.length === 0 ||
+    findHistoryChanges(histories, changeRef).length > 0 ||
+    findHistoryChanges(legacy, changeRef).length === 0
+  )
+    return apps;
+  const gitRepoApps = buildGitRepoApps([...histories, ...legacy.map((it) => ({ ...it, isRetired: true }) as const)]);
+  return { shown: gitRepoApps, gitRepoApps };
 }
 
 /** The apps that have one of these histories, or a bundle of one. */
-function appsWith(histories: readonly RolloutHistory[], apps: readonly App[]): readonly App[] {
+function filterByHistories(histories: readonly RolloutHistory[], apps: readonly HistoryApp[]): readonly HistoryApp[] {
   const isNamed = new Set<RolloutHistory | undefined>(histories);
-  return apps.filter(({ stages }) => stages.some(({ history }) => isNamed.has(history) || isNamed.has(history.whole)));
+  return apps.filter(({ stages }) => stages.some(({ history }) => isNamed.has(history) || isNamed.has(history.parent)));
 }

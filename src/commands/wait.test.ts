@@ -2,9 +2,9 @@ import { describe, expect, test } from "vitest";
 import { testStartMs } from "../../simulator/faces/github-api-under-test.ts";
 import { called, context, github, post, useGitHub } from "../../test/modules/github/wait-under-test.ts";
 import type { Clock } from "../clock/clock.ts";
-import { type Followed, followStatus } from "./wait/follow-status.ts";
+import { type WaitResult, followStatus } from "./wait/follow-status.ts";
 import { StatusReader } from "./wait/status-reader.ts";
-import { waitingHost } from "./wait/waiting-host.ts";
+import { createWaitHost } from "./wait/wait-host.ts";
 
 useGitHub();
 
@@ -23,7 +23,7 @@ describe("what happens while it waits", () => {
         return () => clearImmediate(timer);
       },
     };
-    const place = { owner: "acme", repository: "shop", commit: github.first, context, branch: "" };
+    const statusRef = { owner: "acme", repository: "shop", commit: github.first, context, branch: "" };
     const settings = {
       gitHost: "github",
       gitHubApiUrl: github.url,
@@ -33,14 +33,14 @@ describe("what happens while it waits", () => {
       gitHostToken: "",
     } as const;
     const reader = new StatusReader(
-      waitingHost({ ...settings, repository: { owner: place.owner, name: place.repository } }, fetch),
-      place,
+      createWaitHost({ ...settings, repository: { owner: statusRef.owner, name: statusRef.repository } }, fetch),
+      statusRef,
     );
     const said: string[] = [];
-    const look = (now: number, signal: AbortSignal) => reader.look(now, signal);
+    const poll = (now: number, signal: AbortSignal) => reader.poll(now, signal);
     const onText = (text: string) => void said.push(text);
-    const following = { place, timeoutMs, clock, look, onStatus: onText, onRemark: onText };
-    const outcome: Followed = await followStatus(following, new AbortController().signal);
+    const following = { statusRef, timeoutMs, clock, poll, onStatus: onText, onNote: onText };
+    const outcome: WaitResult = await followStatus(following, new AbortController().signal);
     return { ...outcome, said, tookS: (nowMs - testStartMs) / 1_000 };
   }
 

@@ -1,12 +1,12 @@
 import { systemClock } from "../clock/system-clock.ts";
 import type { SettingProblem } from "../settings/setting-problem.ts";
 import type { Settings } from "../settings/settings.ts";
-import { type Followed, followStatus } from "./wait/follow-status.ts";
+import { type WaitResult, followStatus } from "./wait/follow-status.ts";
 import { StatusReader } from "./wait/status-reader.ts";
-import { waitingHost } from "./wait/waiting-host.ts";
-import { command } from "./command.ts";
+import { createWaitHost } from "./wait/wait-host.ts";
+import { defineCommand } from "./command.ts";
 
-const exitCodes: Readonly<Record<Followed["kind"], number>> = { deployed: 0, failed: 1, refused: 2, timeUp: 3 };
+const exitCodes: Readonly<Record<WaitResult["kind"], number>> = { deployed: 0, failed: 1, refused: 2, timeUp: 3 };
 
 /**
  * `wait --repository OWNER/NAME --commit SHA --context NAME`: follows the status that `run` writes on the commit, and prints each
@@ -16,30 +16,30 @@ const exitCodes: Readonly<Record<Followed["kind"], number>> = { deployed: 0, fai
  * - 2: wrong usage, or the host refuses the request
  * - 3: timed out
  */
-export const wait = command("wait", async ({ settings, connections, signal, stdout, say, refuse }) => {
-  const problems = missing(settings);
+export const waitCommand = defineCommand("wait", async ({ settings, connections, signal, stdout, printNote, rejectSettings }) => {
+  const problems = checkRequiredSettings(settings);
   const { repository, commit, context, waitTimeoutMs: timeoutMs } = settings;
-  if (problems.length > 0 || repository === null) return refuse(...problems);
+  if (problems.length > 0 || repository === null) return rejectSettings(...problems);
   const http = await connections.http();
-  const waiting = waitingHost(settings, http.ownFetch);
-  const place = { owner: repository.owner, repository: repository.name, commit, context, branch: settings.waitBranch };
-  const reader = new StatusReader(waiting, place);
+  const waitHost = createWaitHost(settings, http.unguardedFetch);
+  const statusRef = { owner: repository.owner, repository: repository.name, commit, context, branch: settings.waitBranch };
+  const reader = new StatusReader(waitHost, statusRef);
   const { kind, reason } = await followStatus(
     {
-      place,
+      statusRef,
       timeoutMs,
       clock: systemClock,
-      look: (now, stopped) => reader.look(now, stopped),
+      poll: (now, stopped) => reader.poll(now, stopped),
       onStatus: (text) => void stdout.write(`${text}\n`),
-      onRemark: say,
+      onNote: printNote,
     },
     signal,
   );
-  if (reason !== "") say(reason);
+  if (reason !== "") printNote(reason);
   return exitCodes[kind];
 });
 
-function missing({
+function checkRequiredSettings({
   repository,
   commit,
   context,

@@ -3,8 +3,8 @@ import { cluster, notification, type Rollout, shaOf } from "../../bench/rollout-
 import { modifiedRollout, noOthers, put } from "../../test/support/samples/rollout-inputs.ts";
 import { newCoreState } from "./state/core-state.ts";
 import type { DeliveryDocument } from "./delivery/stream/delivery-document.ts";
-import { anyRepository } from "./notification/resolving/repository-policy.ts";
-import { type CoreInput, dueMs, step } from "./step.ts";
+import { allowAnyRepository } from "./notification/resolving/repository-policy.ts";
+import { type CoreInput, getNextStepMs, step } from "./step.ts";
 
 const startMs = Date.UTC(2026, 10, 23, 12);
 const rollout: Rollout = {
@@ -25,10 +25,10 @@ const notified = (suspended: readonly string[]): CoreInput => {
 
 /** The stored Deliveries once the core is idle during an unfinished rollout. */
 function storedAfter(inputs: readonly CoreInput[], until: number): Map<string, DeliveryDocument> {
-  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   const documents = new Map<string, DeliveryDocument>();
   let waiting = inputs;
-  for (let now = startMs; now < until; now = Math.max(now + 1, waiting.length > 0 ? 0 : dueMs(state))) {
+  for (let now = startMs; now < until; now = Math.max(now + 1, waiting.length > 0 ? 0 : getNextStepMs(state))) {
     waiting = step(state, waiting, now).flatMap((effect): CoreInput[] => {
       if (effect.kind === "send") return [{ kind: "sent", stream: effect.send.stream, outcome: { kind: "delivered" } }];
       if (effect.kind !== "save") return noOthers(effect);

@@ -13,7 +13,7 @@ export const limits = {
   /** Pull requests of one rollout. */
   pullRequestsMax: 100,
   /** GitRepos whose rules and parsed addresses are cached. Beyond this a cache is cleared and refilled on demand. */
-  gitReposKnownMax: 10_000,
+  cachedGitReposMax: 10_000,
   /** GitHub cuts requests at 10 s: an attempt of unknown outcome is settled after that (github-facts §1.7). */
   gitHubRequestMs: 10_000,
   /** Fleet's default (fleet-facts §2.4). */
@@ -25,15 +25,15 @@ export const limits = {
   /** Fleet may poll before the host's API shows a commit; until then it is "unknown for now". */
   commitUnknownForNowMs: 300_000,
   /** A commit or repository that is not on its host is asked for again hourly. */
-  askAgainMs: 3_600_000,
+  queryAgainMs: 3_600_000,
   /** While a commit is unknown for now, the host is asked this often. */
-  askUnknownCommitMs: 10_000,
+  queryUnknownCommitMs: 10_000,
   /** The end of the exponential backoff for a history request that failed. */
-  askRetryMaxMs: 300_000,
+  queryRetryMaxMs: 300_000,
   /** A question that no report waits for (`isRoutine`) is asked this often, and no sooner after a failure. */
-  askRoutineMs: 300_000,
+  routineQueryMs: 300_000,
   /** Answered and open questions that are remembered; an answered one costs some 200 bytes. */
-  inquiriesMax: 20_000,
+  gitQueriesMax: 20_000,
   // -- core/delivery
   /**
    * A GitRepo that is already deployed at first sight is not news, unless it was created within this time. A cut watch or a
@@ -60,7 +60,7 @@ export const limits = {
    * Questions in flight for one owner on a host. Questions about the order and about details each have this limit. Together with
    * the messages in flight, that is far below GitHub's limit of 100 concurrent requests.
    */
-  ownerQuestionsMax: 8,
+  ownerQueriesMax: 8,
   /**
    * A pending description is updated at most this often: most rollouts are over by then. A destination that does not announce
    * commits at once shows its first pending mark after this time.
@@ -122,7 +122,7 @@ export const limits = {
    * fails, drifts or is offline, or has a message to send. At some 600 bytes each they fill ten Deliveries. Further subjects
    * wait.
    */
-  newsStreamsMax: 1_000,
+  eventStreamsMax: 1_000,
   /** Names of destinations: part of Kubernetes names and of comment markers (a DNS label). */
   destinationNameMax: 63,
   /** Kubernetes' limit for a name. */
@@ -146,7 +146,7 @@ export const limits = {
   /** The shortest grace for an error of a bundle or cluster: harmless errors were seen to last 7.3 s (fleet-facts §1.6). */
   errorGraceMinMs: 10_000,
   /** After this, a refusal (Accepted=False) is attributed to the polled commit. Blips of 0.5 s were seen (fleet-facts §1.6). */
-  refusedMs: 5_000,
+  rejectedMs: 5_000,
   /** `status.commit` was seen up to 283 ms before its Job (fleet-facts §1.6). So a Job counts as absent only after this time. */
   watchLagMs: 2_000,
   /** A cluster that was ready for less than this has not recovered (a crash loop): its deadline keeps running. */
@@ -165,5 +165,5 @@ export const limits = {
   /** The length of a host's error text as quoted in a log line or a condition. */
   hostReasonMax: 300,
   /** Repositories whose installation is cached: an entry costs some 150 bytes, and a miss costs one request. */
-  installationsKnownMax: 10_000,
+  cachedInstallationsMax: 10_000,
 } as const;

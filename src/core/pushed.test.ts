@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { shaOf } from "../../bench/rollout-objects.ts";
 import { modifiedRollout, noOthers } from "../../test/support/samples/rollout-inputs.ts";
 import { newCoreState } from "./state/core-state.ts";
-import { anyRepository } from "./notification/resolving/repository-policy.ts";
+import { allowAnyRepository } from "./notification/resolving/repository-policy.ts";
 import { type CoreInput, step } from "./step.ts";
 
 const repository = { host: "github.com", owner: "acme", name: "shop" };
@@ -12,14 +12,14 @@ const gitReposOf = (repo: string) => modifiedRollout({ gitRepo: "shop", commit: 
 
 /** The pushed commit's relation to its parent after the core has taken these inputs, turn by turn. */
 function relationAfter(...turns: readonly (readonly CoreInput[])[]) {
-  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   let answers: CoreInput[] = [{ kind: "loaded", documents: [] }, { kind: "synced" }];
   let now = 1;
   for (const inputs of [[], ...turns, []]) {
     answers = step(state, [...answers, ...inputs], now).flatMap(noOthers);
     now += 1_000;
   }
-  return state.knownGit.of("").relation(pair, now);
+  return state.gitCaches.get("").relation(pair, now);
 }
 
 describe("a push", () => {

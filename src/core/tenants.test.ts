@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { cluster, shaOf } from "../../bench/rollout-objects.ts";
 import { CorePlayer } from "../../test/support/samples/core-player.ts";
 import { modifiedRollout, put } from "../../test/support/samples/rollout-inputs.ts";
-import { statusContext } from "./destination/status-context.ts";
-import { forShard } from "./fleet/for-shard.ts";
+import { formatStatusContext } from "./destination/status-context.ts";
+import { filterByShard } from "./fleet/filter-by-shard.ts";
 import type { GitRepoRecord } from "./fleet/record.ts";
 import type { CoreInput } from "./step.ts";
 
@@ -28,7 +28,7 @@ function gitRepo(namespace: string, fields: Partial<GitRepoRecord> = {}): CoreIn
   });
   if (input?.kind !== "fleet" || input.change.kind !== "put") throw new Error("no GitRepo");
   const record = { ...input.change.record, namespace, uid: namespace, ...fields } as GitRepoRecord;
-  return { kind: "fleet", change: forShard({ kind: "put", record }, "") };
+  return { kind: "fleet", change: filterByShard({ kind: "put", record }, "") };
 }
 
 /** The namespaces whose streams are at work. */
@@ -88,7 +88,7 @@ describe("a gate with a name of its own", () => {
 
   test("is kept against the text to which the name is cut", () => {
     const name = "x".repeat(250);
-    const cut = statusContext({ name: "", place: `promote/${name}` });
+    const cut = formatStatusContext({ name: "", markName: `promote/${name}` });
     const core = new CorePlayer(
       notify("team-b", { ...gate, context: "promote/{{gitRepo.name}}" }),
       gitRepo("team-b", { name }),
@@ -114,6 +114,6 @@ test.each([
   const core = new CorePlayer(notify("", commitStatus, { final }), gitRepo("team-b"));
   core.rest(gitRepo("team-b", { suspended: true, commit: shaOf("b"), revision: shaOf("b") }));
   expect([writers(core), problems(core)]).toEqual([writing, expected]);
-  const told = [...core.state.delivery.streams.values()].map((it) => it.acknowledged?.commit);
-  expect(told.includes(shaOf("b"))).toBe(final);
+  const reported = [...core.state.delivery.streams.values()].map((it) => it.acknowledged?.commit);
+  expect(reported.includes(shaOf("b"))).toBe(final);
 });

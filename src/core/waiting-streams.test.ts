@@ -22,9 +22,9 @@ function visitsTo(objects: Iterable<object>): ReadonlySet<object> {
 
 test("a message visits no stream, orphan or Delivery that waits for a dead receiver, and all are sent when it is back", () => {
   const player = new DeadReceiver(99);
-  const { streams, deliveryOf } = player.state.delivery;
+  const { streams, deliveryByStream } = player.state.delivery;
   // A write serializes the whole Delivery, so the streams that share one with the busy GitRepo do not count.
-  const deliveries = [...new Set(deliveryOf.values())].filter(
+  const deliveries = [...new Set(deliveryByStream.values())].filter(
     (it) => ![...it.streams.keys()].some((key) => key.includes("/busy:")),
   );
   const waiting = deliveries.flatMap((it) => [...it.streams.values()]).filter((it) => it.queue.length > 0);

@@ -8,8 +8,8 @@ import {
 import { sampleRow } from "../../test/support/samples/comment-row.ts";
 import type { PullRequest } from "../core/git/relation.ts";
 import type { CommentRow } from "../core/message/comment/comment-row.ts";
-import { sampleMessage } from "../core/message/sample-message.ts";
-import { pullRequestComment } from "./pull-request-comment.ts";
+import { createSampleMessage } from "../core/message/sample-message.ts";
+import { commentDestination } from "./pull-request-comment.ts";
 
 let under: DestinationUnderTest;
 let pullRequest: PullRequest;
@@ -21,14 +21,14 @@ beforeEach(async () => {
 afterEach(() => under.close());
 
 const deployed = sampleRow();
-const failed = sampleRow({ state: "failed", isAlarming: true });
+const failed = sampleRow({ state: "failed", needsAnnouncement: true });
 const comments = () => under.github.world.comments("acme/shop", pullRequest.number);
 const mentions = () => comments().filter((it) => it.body.includes("@bob")).length;
 
 async function show(row: CommentRow, body = ""): Promise<string> {
-  const message = sampleMessage("GitRepoReady", { pullRequests: [pullRequest] });
+  const message = createSampleMessage("GitRepoReady", { pullRequests: [pullRequest] });
   const attempt = attemptOf({ type: "pullRequestComment", body } as const, message);
-  return (await pullRequestComment.apply(attempt, under.io({ rows: () => [row] }), neverAborted)).kind;
+  return (await commentDestination.apply(attempt, under.io({ getRows: () => [row] }), neverAborted)).kind;
 }
 
 test("a comment with a template of the user's is announced too, and keeps its text", async () => {

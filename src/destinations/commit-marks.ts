@@ -1,17 +1,17 @@
-import { isGrouping } from "../core/group/repository-group.ts";
-import { boardLink } from "../core/message/links/board-link.ts";
-import { isWaiting, type Outcome } from "../core/delivery/stream/outcome.ts";
-import { siteOf } from "../core/destination/account.ts";
-import { repositoryKey } from "../core/git/parse-repository.ts";
+import { isGroupingRule } from "../core/group/repository-group.ts";
+import { buildBoardLink } from "../core/message/links/board-link.ts";
+import { isWaitOutcome, type SendOutcome } from "../core/delivery/stream/outcome.ts";
+import { getAccountUrls } from "../core/destination/account.ts";
+import { getRepositoryKey } from "../core/git/parse-repository.ts";
 import type { Repository } from "../core/git/relation.ts";
 import { limits } from "../core/limits.ts";
 import type { Message } from "../core/message/message.ts";
-import { hostOutcome } from "./host-outcome.ts";
+import { toHostOutcome } from "./host-outcome.ts";
 import type { StatusWrite } from "./commit-status-writes.ts";
 import type { Attempt, DestinationIo } from "./destination.ts";
-import { inSettledSlot } from "./in-settled-slot.ts";
-import { remarkOf } from "./remark.ts";
-import type { Worth, HostedRepository, HostFailure } from "../ports/git-host.ts";
+import { withSettledSlot } from "./settled-slot.ts";
+import { joinDeliveryNotes } from "./delivery-notes.ts";
+import type { WritePriority, HostedRepository, HostFailure } from "../ports/git-host.ts";
 
 /** What a mark shows. If it equals the wanted content, no write is needed. */
 export interface MarkContent {
@@ -24,7 +24,7 @@ export interface MarkContent {
 }
 
 /** The mark that the host shows on a commit. */
-export interface Shown extends MarkContent {
+export interface ShownMark extends MarkContent {
   /** The id of the object that is updated in place; 0 if there is none. */
   readonly id: number;
 }
@@ -32,24 +32,24 @@ export interface Shown extends MarkContent {
 /** One kind of mark on a commit. `markCommits` handles the commits and their order in the same way for all kinds. */
 export interface CommitMark<Hosted extends HostedRepository = HostedRepository> {
   /** The key that separates this mark from others on the commit, such as "status" and the context. */
-  slotOf(write: StatusWrite): string;
+  getSlot(write: StatusWrite): string;
   /** False if the remembered mark is not the one to write to, so the host is asked again. Omitted if a slot holds only one mark. */
-  isAbout?(shown: Shown, write: StatusWrite): boolean;
+  matches?(shown: ShownMark, write: StatusWrite): boolean;
   /** False if a write takes several requests. After a failed write, the state on the host is then unknown. */
-  readonly writesOnce: boolean;
+  readonly isSingleRequest: boolean;
   /** What the mark shows after this write. */
-  contentOf(write: StatusWrite): MarkContent;
-  /** Reads the commit's mark from the host, over all pages; `nothingShown` if there is none. */
-  ask(hosted: Hosted, write: StatusWrite): Promise<Shown>;
-  /** Writes the mark over `shown`, and returns the new `Shown.id`. */
-  write(hosted: Hosted, write: StatusWrite & { readonly worth: Worth }, shown: Shown): Promise<number>;
+  getContent(write: StatusWrite): MarkContent;
+  /** Reads the commit's mark from the host, over all pages; `noMark` if there is none. */
+  read(hosted: Hosted, write: StatusWrite): Promise<ShownMark>;
+  /** Writes the mark over `shown`, and returns the new `ShownMark.id`. */
+  write(hosted: Hosted, write: StatusWrite & { readonly worth: WritePriority }, shown: ShownMark): Promise<number>;
 }
 
 /** A commit without a mark of ours. */
-export const nothingShown: Shown = { id: 0, state: null, text: "" };
+export const noMark: ShownMark = { id: 0, state: null, text: "" };
 
 /**
- * Performs the `writes` of a message (see `statusWrites`), one at a time in each slot (repository, sha, mark).
+ * Performs the `writes` of a message (see `listStatusWrites`), one at a time in each slot (repository, sha, mark).
  * A write is skipped if the host already shows the same text. Each write is remembered. If a slot's content is unknown (after a
  * restart or a lost answer), the host is asked first.
  *
@@ -58,65 +58,68 @@ export const nothingShown: Shown = { id: 0, state: null, text: "" };
  */
 export async function markCommits<Hosted extends HostedRepository>(
   mark: CommitMark<Hosted>,
-  marking: Marking<Hosted>,
+  batch: MarkBatch<Hosted>,
   signal: AbortSignal,
-): Promise<Outcome> {
-  const { attempt, io, writes } = marking;
+): Promise<SendOutcome> {
+  const { attempt, io, writes } = batch;
   const { repository, message } = attempt;
-  if (repository === null) return notOnHost(message.gitRepo.repo);
+  if (repository === null) return createNotOnHostOutcome(message.gitRepo.repo);
   if (writes.length === 0) return { kind: "delivered" };
   try {
-    return await putAll({ mark, hosted: await io.host.open(repository, signal), repository, marking });
+    return await writeMarks({ mark, hosted: await io.host.open(repository, signal), repository, batch });
   } catch (error) {
-    return hostOutcome(io.host.failureOf(error, io.now()), { isWrite: false });
+    return toHostOutcome(io.host.classifyError(error, io.now()), { isWrite: false });
   }
 }
 
-export interface Marking<Hosted extends HostedRepository = HostedRepository> {
+export interface MarkBatch<Hosted extends HostedRepository = HostedRepository> {
   readonly attempt: Attempt;
   readonly io: DestinationIo<Hosted>;
   readonly writes: readonly StatusWrite[];
 }
 
-interface Place {
+interface MarkContext {
   readonly hosted: HostedRepository;
   readonly repository: Repository;
   readonly mark: CommitMark;
-  readonly marking: Marking;
+  readonly batch: MarkBatch;
 }
 
-/** The outcome of one write. `isAboutCommit`: the host refuses marks on this commit, but may accept them on the others. */
-type Put = Outcome & { readonly isAboutCommit?: boolean };
+/** The outcome of one write. `isCommitSpecific`: the host refuses marks on this commit, but may accept them on the others. */
+type WriteOutcome = SendOutcome & { readonly isCommitSpecific?: boolean };
 
-async function putAll(place: Place): Promise<Outcome> {
-  const running = runningCommit(place.marking.attempt.message);
-  const remarks: string[] = [];
-  let ownOutcome: Outcome | null = null;
+async function writeMarks(context: MarkContext): Promise<SendOutcome> {
+  const running = getRunningCommit(context.batch.attempt.message);
+  const notes: string[] = [];
+  let ownOutcome: SendOutcome | null = null;
   /** The time from which the host may know a commit that it does not know yet. */
   let knownFromMs = 0;
-  for (const write of place.marking.writes) {
-    const { isAboutCommit = false, ...outcome } = await (write.sha === running ? put : putOnOther)(place, write);
+  for (const write of context.batch.writes) {
+    const { isCommitSpecific = false, ...outcome } = await (write.sha === running ? writeMark : writeMarkOnOtherCommit)(
+      context,
+      write,
+    );
     if (outcome.kind === "delivered") continue;
-    if (!isAboutCommit) return notBefore(outcome, knownFromMs);
+    if (!isCommitSpecific) return delayRetry(outcome, knownFromMs);
     if (outcome.kind === "retry") knownFromMs = Math.max(knownFromMs, outcome.notBeforeMs);
     // A 404 for the running commit may mean that the repository is missing. Send no more such requests (github-facts §1.7).
     if (outcome.kind === "park" && outcome.code === "NotFound" && write.sha === running) return outcome;
     if (write.sha === running) ownOutcome = outcome;
-    else remarks.push(`not shown on ${write.sha.slice(0, 7)}: ${outcome.reason}`);
+    else notes.push(`not shown on ${write.sha.slice(0, 7)}: ${outcome.reason}`);
   }
-  return ownOutcome === null ? { kind: "delivered", ...remarkOf(remarks) } : notBefore(ownOutcome, knownFromMs);
+  return ownOutcome === null ? { kind: "delivered", ...joinDeliveryNotes(notes) } : delayRetry(ownOutcome, knownFromMs);
 }
 
 /** A mark on another commit than the running one is given up if the commit is gone. Only a second 404 shows that. */
-async function putOnOther(place: Place, write: StatusWrite): Promise<Put> {
-  const first = await put(place, write);
-  if (first.kind !== "park" || first.code !== "NotFound" || first.isAboutCommit !== true) return first;
-  await place.hosted.check();
-  return await put(place, write);
+async function writeMarkOnOtherCommit(context: MarkContext, write: StatusWrite): Promise<WriteOutcome> {
+  const first = await writeMark(context, write);
+  if (first.kind !== "park" || first.code !== "NotFound" || first.isCommitSpecific !== true) return first;
+  await context.hosted.check();
+  return await writeMark(context, write);
 }
 
 /** Delays the retry until `ms`, so that another commit's outcome does not make us ask too early for an unknown commit. */
-function notBefore(outcome: Outcome, ms: number): Outcome {
+function delayRetry(outcome: SendOutcome, ms: number): SendOutcome {
   if (outcome.kind === "retry") return { ...outcome, notBeforeMs: Math.max(outcome.notBeforeMs, ms) };
   if (outcome.kind === "unknown" && outcome.settledMs !== undefined)
     return { ...outcome, settledMs: Math.max(outcome.settledMs, ms) };
@@ -124,71 +127,78 @@ function notBefore(outcome: Outcome, ms: number): Outcome {
 }
 
 /** The commit that the message reports as running or deploying. */
-export function runningCommit({ rolledBackTo, commit }: Message): string {
+export function getRunningCommit({ rolledBackTo, commit }: Message): string {
   return rolledBackTo || commit;
 }
 
 /** The default link of a message's marks: its rollout on the board. A group of GitRepos has no page of its own. */
-export function rolloutLink({ rule, message }: Attempt): string {
+export function buildRolloutLink({ rule, message }: Attempt): string {
   const gitRepo = `${message.gitRepo.namespace}/${message.gitRepo.name}`;
-  return boardLink(rule, isGrouping(rule) ? undefined : { gitRepo, target: message.target, commit: runningCommit(message) });
+  return buildBoardLink(
+    rule,
+    isGroupingRule(rule) ? undefined : { gitRepo, target: message.target, commit: getRunningCommit(message) },
+  );
 }
 
 /** The slot of a mark on a commit. */
-export function slotOn({ repository, sha }: { repository: Repository; sha: string }, mark: string): string {
-  return `${mark} ${repositoryKey(repository)} ${sha}`.toLowerCase();
+export function buildCommitSlot({ repository, sha }: { repository: Repository; sha: string }, mark: string): string {
+  return `${mark} ${getRepositoryKey(repository)} ${sha}`.toLowerCase();
 }
 
-async function put(place: Place, write: StatusWrite): Promise<Put> {
-  const { mark, hosted, repository, marking } = place;
-  const { io, attempt } = marking;
-  const wanted = mark.contentOf(write);
+async function writeMark(context: MarkContext, write: StatusWrite): Promise<WriteOutcome> {
+  const { mark, hosted, repository, batch } = context;
+  const { io, attempt } = batch;
+  const wanted = mark.getContent(write);
   // Two servers can claim the same repository, and a write to one says nothing about the other.
-  const server = siteOf(attempt.rule.account)?.apiUrl ?? "";
-  const slot = server + slotOn({ repository, sha: write.sha }, mark.slotOf(write));
-  return await inSettledSlot(io, slot, async (memory): Promise<Put> => {
-    const remembered = memory.get();
-    let shown = parseShown(remembered);
-    if (shown !== null && mark.isAbout?.(shown, write) === false) shown = null;
+  const server = getAccountUrls(attempt.rule.account)?.apiUrl ?? "";
+  const slot = server + buildCommitSlot({ repository, sha: write.sha }, mark.getSlot(write));
+  return await withSettledSlot(io, slot, async (memory): Promise<WriteOutcome> => {
+    const cached = memory.get();
+    let shown = parseShown(cached);
+    if (shown !== null && mark.matches?.(shown, write) === false) shown = null;
     let isWrite = false;
     try {
-      if (shown === null && !(remembered === null && isFresh(attempt, write))) {
-        shown = await mark.ask(hosted, write);
+      if (shown === null && !(cached === null && isFresh(attempt, write))) {
+        shown = await mark.read(hosted, write);
         memory.set(JSON.stringify(shown));
       }
       const isKept = attempt.keepsPending === true && wanted.state === "pending" && shown?.state === "pending";
-      if (isKept || shouldSkipWrite({ over: write.over, wanted }, shown ?? nothingShown)) return { kind: "delivered" };
+      if (isKept || shouldSkipWrite({ overwrites: write.overwrites, wanted }, shown ?? noMark)) return { kind: "delivered" };
       isWrite = true;
-      memory.set(writing);
-      const id = await mark.write(hosted, { ...write, worth: worthOf(write, attempt.message) }, shown ?? nothingShown);
-      memory.set(JSON.stringify({ id, ...wanted } satisfies Shown));
+      memory.set(unknownContent);
+      const id = await mark.write(hosted, { ...write, worth: getWritePriority(write, attempt.message) }, shown ?? noMark);
+      memory.set(JSON.stringify({ id, ...wanted } satisfies ShownMark));
       return { kind: "delivered" };
     } catch (error) {
-      const failure = io.host.failureOf(error, io.now());
-      const outcome = hostOutcome(failure, { isWrite });
-      if (isWaiting(outcome) && mark.writesOnce) {
+      const failure = io.host.classifyError(error, io.now());
+      const outcome = toHostOutcome(failure, { isWrite });
+      if (isWaitOutcome(outcome) && mark.isSingleRequest) {
         // Keep what was read, or each try during the wait would read it again.
-        memory.set(shown === null ? remembered : JSON.stringify(shown));
+        memory.set(shown === null ? cached : JSON.stringify(shown));
         return outcome;
       }
       const isKnown = shown !== null && isStillShown(shown, outcome, { mark, isWrite });
-      memory.set(isKnown ? JSON.stringify(shown) : writing);
-      return ofThisCommit(failure, outcome, { message: attempt.message, now: io.now() });
+      memory.set(isKnown ? JSON.stringify(shown) : unknownContent);
+      return classifyCommitError(failure, outcome, { message: attempt.message, now: io.now() });
     }
   });
 }
 
 /** True if the host is known to show the same mark after a failed request as before it. */
-function isStillShown(shown: Shown, outcome: Outcome, { mark, isWrite }: { mark: CommitMark; isWrite: boolean }): boolean {
+function isStillShown(
+  shown: ShownMark,
+  outcome: SendOutcome,
+  { mark, isWrite }: { mark: CommitMark; isWrite: boolean },
+): boolean {
   if (outcome.kind === "unknown") return false;
   if (!isWrite) return true;
   // If the host refuses an update in place, the object may be deleted or belong to another account.
   const isGone = outcome.kind === "park" && shown.id !== 0;
-  return mark.writesOnce && !isGone;
+  return mark.isSingleRequest && !isGone;
 }
 
 /** The priority of a write. GitHub limits writes per hour, so a commit's own outcome goes before the results of older commits. */
-function worthOf({ state, about }: StatusWrite, { isUnchanged }: Message): Worth {
+function getWritePriority({ state, about }: StatusWrite, { isUnchanged }: Message): WritePriority {
   if (isUnchanged === true) return "unchanged";
   // A gate's pending status may take a success back.
   if (state === "pending" && about?.gate === undefined) return "pending";
@@ -196,10 +206,10 @@ function worthOf({ state, about }: StatusWrite, { isUnchanged }: Message): Worth
 }
 
 /** A slot's memory from the start of a write until its outcome is known. */
-const writing = JSON.stringify(null);
+const unknownContent = JSON.stringify(null);
 
-function parseShown(text: string | null): Shown | null {
-  return text === null ? null : (JSON.parse(text) as Shown);
+function parseShown(text: string | null): ShownMark | null {
+  return text === null ? null : (JSON.parse(text) as ShownMark);
 }
 
 /** True if no earlier message can have marked this commit. */
@@ -207,10 +217,13 @@ function isFresh({ message, verify }: Attempt, { sha }: StatusWrite): boolean {
   return sha === message.commit && !verify && message.relation === "ahead" && message.epoch === 0;
 }
 
-/** True if the host already shows this text, or shows a state that this write may not replace (`over`). */
-function shouldSkipWrite({ over, wanted }: Pick<StatusWrite, "over"> & { wanted: MarkContent }, shown: MarkContent): boolean {
+/** True if the host already shows this text, or shows a state that this write may not replace (`overwrites`). */
+function shouldSkipWrite(
+  { overwrites, wanted }: Pick<StatusWrite, "overwrites"> & { wanted: MarkContent },
+  shown: MarkContent,
+): boolean {
   if (shown.state === wanted.state && shown.text === wanted.text) return true;
-  switch (over) {
+  switch (overwrites) {
     case "anything":
       return false;
     case "unlessFinal":
@@ -220,7 +233,7 @@ function shouldSkipWrite({ over, wanted }: Pick<StatusWrite, "over"> & { wanted:
     case "unlessPending":
       return shown.state === "success" || shown.state === "pending";
     case "unsuccessful":
-      return shown.state === nothingShown.state || shown.state === "success";
+      return shown.state === noMark.state || shown.state === "success";
     case "pending":
       return shown.state !== "pending";
   }
@@ -231,16 +244,20 @@ function shouldSkipWrite({ over, wanted }: Pick<StatusWrite, "over"> & { wanted:
  * retried for a while. Some endpoints answer 404 instead of 422 for it. A commit with 1000 statuses accepts no more
  * (github-facts §1.1).
  */
-function ofThisCommit(failure: HostFailure, outcome: Outcome, { message, now }: { message: Message; now: number }): Put {
+function classifyCommitError(
+  failure: HostFailure,
+  outcome: SendOutcome,
+  { message, now }: { message: Message; now: number },
+): WriteOutcome {
   if (failure.kind !== "refused" || outcome.kind !== "park") return outcome;
   const isUnknown = failure.only === "unknownCommit";
   if (!isUnknown && failure.only !== "fullCommit" && failure.status !== 404) return outcome;
-  const isYoung = now - message.createdMs < limits.commitUnknownForNowMs;
-  if (!isUnknown || !isYoung) return { ...outcome, isAboutCommit: true };
-  const notBeforeMs = now + limits.askUnknownCommitMs;
-  return { kind: "retry", reason: outcome.reason, notBeforeMs, endpointUntilMs: 0, endpoint: "answered", isAboutCommit: true };
+  const isRecent = now - message.createdMs < limits.commitUnknownForNowMs;
+  if (!isUnknown || !isRecent) return { ...outcome, isCommitSpecific: true };
+  const notBeforeMs = now + limits.queryUnknownCommitMs;
+  return { kind: "retry", reason: outcome.reason, notBeforeMs, endpointUntilMs: 0, endpoint: "answered", isCommitSpecific: true };
 }
 
-export function notOnHost(repo: string): Outcome {
+export function createNotOnHostOutcome(repo: string): SendOutcome {
   return { kind: "park", code: "NotOnGitHub", reason: `"${repo.slice(0, 200)}" is not a repository on a git host` };
 }

@@ -7,10 +7,10 @@ import {
   type DestinationUnderTest,
 } from "../../test/modules/github/destination-under-test.ts";
 import type { Message } from "../core/message/message.ts";
-import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";
+import { type SampleOverrides, createSampleMessage } from "../core/message/sample-message.ts";
 import type { CommitStatusConfig } from "../core/notification/rule.ts";
-import { lengthOf } from "../core/text/cut.ts";
-import { commitStatus } from "./commit-status.ts";
+import { countCodePoints } from "../core/text/truncate.ts";
+import { commitStatusDestination } from "./commit-status.ts";
 
 let under: DestinationUnderTest;
 let commit = "";
@@ -23,17 +23,17 @@ afterEach(async () => {
   expect(under.github.world.violations).toEqual([]);
 });
 
-async function apply(targetUrl: string, { verify = false, ...changes }: SampleChanges & { verify?: boolean } = {}) {
+async function apply(targetUrl: string, { verify = false, ...changes }: SampleOverrides & { verify?: boolean } = {}) {
   return await applyWith({ targetUrl }, { message: messageOf("GitRepoReady", changes), verify });
 }
-const messageOf = (event: Message["event"], changes: SampleChanges = {}) => {
-  return sampleMessage(event, { commit, epoch: 0, pullRequests: [], createdMs: under.github.world.now(), ...changes });
+const messageOf = (event: Message["event"], changes: SampleOverrides = {}) => {
+  return createSampleMessage(event, { commit, epoch: 0, pullRequests: [], createdMs: under.github.world.now(), ...changes });
 };
 async function applyWith(
   written: Partial<CommitStatusConfig>,
   { message, verify = false }: { message: Message; verify?: boolean },
 ) {
-  return await commitStatus.apply(
+  return await commitStatusDestination.apply(
     attemptOf({ ...sampleCommitStatus, ...written }, message, { verify }),
     under.io(),
     neverAborted,
@@ -111,10 +111,10 @@ test("context and description are configurable; a description can use the defaul
 });
 
 test("a description is one line of at most 140 code points, whatever is inserted", async () => {
-  const gitRepo = { ...sampleMessage("GitRepoReady").gitRepo, branch: "a\r\nX-Evil: 1\u202e".repeat(20) };
+  const gitRepo = { ...createSampleMessage("GitRepoReady").gitRepo, branch: "a\r\nX-Evil: 1\u202e".repeat(20) };
   await applyWith({ description: "🚀 {{gitRepo.branch}}" }, { message: messageOf("GitRepoReady", { gitRepo }) });
   const [description = ""] = under.github.world.statuses("acme/shop", commit).map((it) => it.description ?? "");
-  expect(lengthOf(description)).toBe(140);
+  expect(countCodePoints(description)).toBe(140);
   expect(description).not.toMatch(/[\r\n\u202e]/);
 });
 

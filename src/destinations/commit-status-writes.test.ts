@@ -1,36 +1,38 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { plainContext } from "../core/destination/kind.ts";
+import { formatDefaultContext } from "../core/destination/kind.ts";
 import { limits } from "../core/limits.ts";
 import { pendingAfterMs } from "../core/message/status/pending-from.ts";
 import type { CommitResult, Message } from "../core/message/message.ts";
-import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";
-import { statusContext } from "../core/destination/status-context.ts";
-import { type StatusWrite, statusWrites } from "./commit-status-writes.ts";
+import { type SampleOverrides, createSampleMessage } from "../core/message/sample-message.ts";
+import { formatStatusContext } from "../core/destination/status-context.ts";
+import { type StatusWrite, listStatusWrites } from "./commit-status-writes.ts";
 
 const withHeads = { type: "commitStatus", pullRequestHeads: true } as const;
 const withoutHeads = { type: "commitStatus", pullRequestHeads: false } as const;
-const withoutAbout = ({ sha, state, description, over }: StatusWrite) => ({ sha, state, description, over });
-const { commit, rolledBackTo } = sampleMessage("GitRepoRolledBack");
-const head = sampleMessage("GitRepoReady").pullRequests[0]?.headSha ?? "";
+const withoutAbout = ({ sha, state, description, overwrites }: StatusWrite) => ({ sha, state, description, over: overwrites });
+const { commit, rolledBackTo } = createSampleMessage("GitRepoRolledBack");
+const head = createSampleMessage("GitRepoReady").pullRequests[0]?.headSha ?? "";
 
 describe("which commits a message writes to", () => {
   test("its own, and on an outcome the heads of the pull requests that came in with it", () => {
-    expect(statusWrites(sampleMessage("GitRepoReady"), withHeads).map(withoutAbout)).toEqual([
+    expect(listStatusWrites(createSampleMessage("GitRepoReady"), withHeads).map(withoutAbout)).toEqual([
       { sha: commit, state: "success", description: "Deployed to 40/40 clusters", over: "anything" },
       { sha: head, state: "success", description: "Deployed to 40/40 clusters", over: "anything" },
     ]);
-    expect(statusWrites(sampleMessage("GitRepoDeploying"), withHeads).map((it) => it.sha)).toEqual([commit]);
-    expect(statusWrites(sampleMessage("GitRepoFailed"), withoutHeads).map((it) => it.sha)).toEqual([commit]);
+    expect(listStatusWrites(createSampleMessage("GitRepoDeploying"), withHeads).map((it) => it.sha)).toEqual([commit]);
+    expect(listStatusWrites(createSampleMessage("GitRepoFailed"), withoutHeads).map((it) => it.sha)).toEqual([commit]);
   });
 
   test("the heads keep the failure's first text while its counts change", () => {
-    expect(statusWrites(sampleMessage("GitRepoFailed"), withHeads).map((it) => it.sha)).toEqual([commit, head]);
-    expect(statusWrites(sampleMessage("GitRepoFailed", { isRestated: true }), withHeads).map((it) => it.sha)).toEqual([commit]);
+    expect(listStatusWrites(createSampleMessage("GitRepoFailed"), withHeads).map((it) => it.sha)).toEqual([commit, head]);
+    expect(listStatusWrites(createSampleMessage("GitRepoFailed", { isRestated: true }), withHeads).map((it) => it.sha)).toEqual([
+      commit,
+    ]);
   });
 
   test("a rollback fails the newer commit, and the older one gets its success if it has none", () => {
-    expect(statusWrites(sampleMessage("GitRepoRolledBack"), withoutHeads).map(withoutAbout)).toEqual([
+    expect(listStatusWrites(createSampleMessage("GitRepoRolledBack"), withoutHeads).map(withoutAbout)).toEqual([
       {
         sha: commit,
         state: "failure",
@@ -42,21 +44,24 @@ describe("which commits a message writes to", () => {
   });
 
   test("during a rollback, the older commit keeps its deployed status", () => {
-    const [write] = statusWrites(sampleMessage("GitRepoDeploying", { rolledBackFrom: commit, commit: rolledBackTo }), withHeads);
-    expect(write).toMatchObject({ sha: rolledBackTo, state: "pending", over: "unlessSuccess" });
+    const [write] = listStatusWrites(
+      createSampleMessage("GitRepoDeploying", { rolledBackFrom: commit, commit: rolledBackTo }),
+      withHeads,
+    );
+    expect(write).toMatchObject({ sha: rolledBackTo, state: "pending", overwrites: "unlessSuccess" });
   });
 
   test("a commit that may have an outcome keeps it; a new commit overwrites any status", () => {
-    const overOf = (changes: SampleChanges) =>
-      statusWrites(sampleMessage("GitRepoDeploying", { commit, ...changes }), withHeads)[0]?.over;
+    const overOf = (changes: SampleOverrides) =>
+      listStatusWrites(createSampleMessage("GitRepoDeploying", { commit, ...changes }), withHeads)[0]?.overwrites;
     expect(overOf({ mayHaveOutcome: true })).toBe("unlessSuccess");
     expect(overOf({})).toBe("anything");
   });
 
   test("GitRepos that a rollout did not change make no pending, unless it is not applied for over 30 s", () => {
     const unchanged = (applied: boolean, ageMs: number) =>
-      statusWrites(
-        sampleMessage("GitRepoDeploying", {
+      listStatusWrites(
+        createSampleMessage("GitRepoDeploying", {
           createdMs: ageMs,
           rollout: { changed: false, applied, confirming: applied, startedMs: 0 },
         }),
@@ -82,8 +87,8 @@ describe("which commits a message writes to", () => {
         "unreported",
       ] as const
     ).map((result, index) => ({ commit: `${index}`, result }));
-    const writes = statusWrites(sampleMessage("GitRepoReady", { commitResults }), withoutHeads).slice(1);
-    expect(writes.map(({ state, over }) => `${state} ${over}`)).toEqual([
+    const writes = listStatusWrites(createSampleMessage("GitRepoReady", { commitResults }), withoutHeads).slice(1);
+    expect(writes.map(({ state, overwrites }) => `${state} ${overwrites}`)).toEqual([
       "pending pending",
       "success unlessFinal",
       "failure unlessFinal",
@@ -99,19 +104,24 @@ describe("which commits a message writes to", () => {
 
   test("a GitRepo that is gone writes its results alone", () => {
     const commitResults = [{ commit: "1", result: "removed" }] as const;
-    expect(statusWrites(sampleMessage("GitRepoRemoved", { commitResults }), withHeads).map((it) => it.sha)).toEqual(["1"]);
+    expect(listStatusWrites(createSampleMessage("GitRepoRemoved", { commitResults }), withHeads).map((it) => it.sha)).toEqual([
+      "1",
+    ]);
   });
 
   test("one write a commit, the most important first: a fast-forwarded pull request's head is the commit itself", () => {
-    const pullRequests = sampleMessage("GitRepoReady").pullRequests.map((it) => ({ ...it, headSha: commit }));
-    expect(statusWrites(sampleMessage("GitRepoReady", { pullRequests }), withHeads)).toHaveLength(1);
+    const pullRequests = createSampleMessage("GitRepoReady").pullRequests.map((it) => ({ ...it, headSha: commit }));
+    expect(listStatusWrites(createSampleMessage("GitRepoReady", { pullRequests }), withHeads)).toHaveLength(1);
   });
 });
 
 describe("the context", () => {
   const of = (fields: { name?: string; gitRepo?: string; target?: string }) => {
     const gitRepo = { namespace: "fleet-default", name: fields.gitRepo ?? "shop", branch: "", revision: "" };
-    return statusContext({ name: fields.name ?? "", place: plainContext({ gitRepo, target: fields.target ?? "" }) });
+    return formatStatusContext({
+      name: fields.name ?? "",
+      markName: formatDefaultContext({ gitRepo, target: fields.target ?? "" }),
+    });
   };
 
   test("is fleet/<namespace>/<gitrepo>, plus (<target>), after SIGNALMAN_NAME if set", () => {
@@ -159,7 +169,7 @@ describe("whatever a message is about", () => {
     })
     .map(({ event, heads, ...fields }) => {
       const pullRequests = heads.map((headSha, number) => ({ number, mergeCommit: fields.commit, headSha, title: "", url: "" }));
-      return sampleMessage(event, { ...fields, pullRequests });
+      return createSampleMessage(event, { ...fields, pullRequests });
     });
 
   /** The reference model: the commits that may get a status, the more important role first. */
@@ -177,24 +187,24 @@ describe("whatever a message is about", () => {
 
   test("a head that was replaced as a commit says what became of its pull request, whatever it showed: it may have been rolled back before", () => {
     const pullRequests = [{ number: 1, mergeCommit: "m", headSha: "1", title: "", url: "" }];
-    const [, head] = statusWrites(
-      sampleMessage("GitRepoReady", { pullRequests, commitResults: [{ commit: "1", result: "deployed" }] }),
+    const [, head] = listStatusWrites(
+      createSampleMessage("GitRepoReady", { pullRequests, commitResults: [{ commit: "1", result: "deployed" }] }),
       withHeads,
     );
-    expect(head).toMatchObject({ sha: "1", state: "success", over: "anything" });
+    expect(head).toMatchObject({ sha: "1", state: "success", overwrites: "anything" });
   });
 
   test("each commit that has a part in it gets one status, that of its most important part, and no other commit any", () => {
     fc.assert(
       fc.property(messages, fc.boolean(), (message, pullRequestHeads) => {
-        const writes = statusWrites(message, { type: "commitStatus", pullRequestHeads });
+        const writes = listStatusWrites(message, { type: "commitStatus", pullRequestHeads });
         const expected = roles(message, pullRequestHeads);
         expect(writes.map((it) => it.sha).toSorted()).toEqual([...expected.keys()].toSorted());
-        for (const { sha: written, over, state } of writes) {
+        for (const { sha: written, overwrites, state } of writes) {
           const role = expected.get(written) ?? "";
-          if (role === "waiting") expect([state, over]).toEqual(["pending", "pending"]);
-          if (role === "runs now") expect([state, over]).toEqual(["success", "unlessSuccess"]);
-          if (role === "own" || role === "head") expect(over).toBe("anything");
+          if (role === "waiting") expect([state, overwrites]).toEqual(["pending", "pending"]);
+          if (role === "runs now") expect([state, overwrites]).toEqual(["success", "unlessSuccess"]);
+          if (role === "own" || role === "head") expect(overwrites).toBe("anything");
           // Only the commit in progress and those that wait for it stay pending.
           if (state === "pending")
             expect([message.event === "GitRepoDeploying" ? "own" : "waiting", "crowdedOut", "waiting"]).toContain(role);

@@ -3,11 +3,11 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { sampleCommitStatus as config } from "../../test/support/samples/commit-status.ts";
 import { sampleRule } from "../../test/support/samples/rollout.ts";
 import { attemptOf, destinationUnderTest, neverAborted } from "../../test/modules/github/destination-under-test.ts";
-import type { Outcome } from "../core/delivery/stream/outcome.ts";
+import type { SendOutcome } from "../core/delivery/stream/outcome.ts";
 import { limits } from "../core/limits.ts";
 import type { Message } from "../core/message/message.ts";
-import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";
-import { commitStatus } from "./commit-status.ts";
+import { type SampleOverrides, createSampleMessage } from "../core/message/sample-message.ts";
+import { commitStatusDestination } from "./commit-status.ts";
 
 let under: Awaited<ReturnType<typeof destinationUnderTest>>;
 let commit = "";
@@ -22,11 +22,11 @@ afterEach(async () => {
 });
 
 const context = "fleet/fleet-default/shop";
-const message = (event: Message["event"], changes: SampleChanges = {}) =>
-  sampleMessage(event, { commit, epoch: 0, pullRequests: [], createdMs: under.github.world.now(), ...changes });
+const message = (event: Message["event"], changes: SampleOverrides = {}) =>
+  createSampleMessage(event, { commit, epoch: 0, pullRequests: [], createdMs: under.github.world.now(), ...changes });
 
-async function apply(input: Message, fields: { verify?: boolean } = {}): Promise<Outcome> {
-  return await commitStatus.apply(attemptOf(config, input, fields), under.io(), neverAborted);
+async function apply(input: Message, fields: { verify?: boolean } = {}): Promise<SendOutcome> {
+  return await commitStatusDestination.apply(attemptOf(config, input, fields), under.io(), neverAborted);
 }
 
 /** "state description" of every status in our context, oldest first. */
@@ -53,7 +53,7 @@ describe("a status on the deployed commit", () => {
     const token = { namespace: "team-a", name: "git", key: "token" };
     const account = { apiUrl: "https://git.example.com:8443/api/v3", credentials: { kind: "token", token } } as const;
     const elsewhere = attemptOf(config, message("GitRepoReady"), { rule: sampleRule("commitStatus", { account }) });
-    await commitStatus.apply(elsewhere, under.io(), neverAborted);
+    await commitStatusDestination.apply(elsewhere, under.io(), neverAborted);
     const before = gets();
     await apply(message("GitRepoReady", { relation: "same" }));
     expect(gets()).toBe(before + 1);

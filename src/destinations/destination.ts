@@ -1,13 +1,13 @@
-import type { Outcome } from "../core/delivery/stream/outcome.ts";
+import type { SendOutcome } from "../core/delivery/stream/outcome.ts";
 import type { Repository } from "../core/git/relation.ts";
 import type { CommentRow } from "../core/message/comment/comment-row.ts";
 import type { Message, NamedPullRequest } from "../core/message/message.ts";
-import type { Thread } from "../core/message/webhook/webhook-thread.ts";
+import type { WebhookThread } from "../core/message/webhook/webhook-thread.ts";
 import type { DestinationConfig, Rule, SecretReference } from "../core/notification/rule.ts";
 import type { HttpRequest, HttpResponse } from "../http/request.ts";
 import type { GitHost, HostedRepository } from "../ports/git-host.ts";
 import type { HistoryStore } from "../ports/ports.ts";
-import type { OtherWriters } from "./other-writers.ts";
+import type { OtherWriterDetector } from "./other-writers.ts";
 
 /** All I/O of a destination. `replay` and `render` pass their own implementation, to run the same `apply` without a network. */
 export interface DestinationIo<Hosted extends HostedRepository = HostedRepository> {
@@ -16,16 +16,16 @@ export interface DestinationIo<Hosted extends HostedRepository = HostedRepositor
   /** The only HTTP client for webhooks (http/client). Never follows redirects, and limits the size of the response. */
   http(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
   /** Reads a Secret by GET on each use; throws `SecretMissingError`. Returns `maskedSecret` in commands that send nothing. */
-  secret(reference: SecretReference, signal: AbortSignal): Promise<string>;
+  readSecret(reference: SecretReference, signal: AbortSignal): Promise<string>;
   now(): number;
   /** Runs `work` alone in the slot (one write at a time), with the memory of the slot's content. */
-  inSlot<T>(slot: string, work: (known: SlotMemory) => Promise<T>): Promise<T>;
+  withSlot<T>(slot: string, work: (memory: SlotMemory) => Promise<T>): Promise<T>;
   /** Only `run` has it: other commands write too briefly to notice anything. */
-  readonly otherWriters?: OtherWriters;
+  readonly otherWriters?: OtherWriterDetector;
   /** `send` has none, because a trial must not enter the record of what ran. */
   readonly histories?: HistoryStore;
   /** The rows for the pull request from all streams of this Notification × destination. */
-  rows(pullRequest: NamedPullRequest): readonly CommentRow[];
+  getRows(pullRequest: NamedPullRequest): readonly CommentRow[];
 }
 
 /** This process's memory of a slot: a fingerprint of the last acknowledged content, or null if the host must be asked. */
@@ -50,7 +50,7 @@ export interface Attempt<Config extends DestinationConfig = DestinationConfig> {
   /** See `Send.keepsPending`. */
   readonly keepsPending?: boolean | undefined;
   /** What a webhook's last delivered message left for follow-ups. */
-  readonly thread?: Thread | undefined;
+  readonly thread?: WebhookThread | undefined;
   /** See `Send`. */
   readonly pendingCommits?: readonly string[] | undefined;
 }
@@ -66,5 +66,5 @@ export interface Instance {
 
 /** A destination is one idempotent function, which delivers the message and returns the outcome. */
 export interface Destination<Config extends DestinationConfig, Hosted extends HostedRepository = HostedRepository> {
-  apply(attempt: Attempt<Config>, io: DestinationIo<Hosted>, signal: AbortSignal): Promise<Outcome>;
+  apply(attempt: Attempt<Config>, io: DestinationIo<Hosted>, signal: AbortSignal): Promise<SendOutcome>;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { OtherWriters, readPauseMs } from "./other-writers.ts";
+import { OtherWriterDetector, readBackIntervalMs } from "./other-writers.ts";
 
 /** A repository whose statuses get growing ids, and processes that write to it. */
 function repository() {
@@ -11,7 +11,7 @@ function repository() {
     return newest.get(`${sha} ${context}`) ?? 0;
   };
   const start = () => {
-    const writers = new OtherWriters();
+    const writers = new OtherWriterDetector();
     const write = (sha: string, state: string, { context = "fleet/shop", isOwnCommit = true, isAnswerLost = false } = {}) => {
       const coming = { repository: "acme/shop", context, sha, isOwnCommit, isOutcome: state !== "pending", now: host.now };
       return writers.watch(coming, { newestId }, async () => {
@@ -20,7 +20,7 @@ function repository() {
         return host.ids;
       });
     };
-    return { write, forget: () => writers.forget() };
+    return { write, forget: () => writers.reset() };
   };
   return { host, start };
 }
@@ -71,7 +71,7 @@ test("after three commits, a repository costs two reads an hour, however many Gi
   const { host, start } = repository();
   const { write } = start();
   for (let commit = 0; commit < 30; commit += 1) {
-    host.now = (commit * readPauseMs) / 10;
+    host.now = (commit * readBackIntervalMs) / 10;
     for (const state of ["pending", "success"])
       for (let gitRepo = 0; gitRepo < 20; gitRepo += 1) await write(`c${commit}`, state, { context: `fleet/app-${gitRepo}` });
   }

@@ -1,15 +1,15 @@
-import { forgetOldest } from "../core/git/forget-oldest.ts";
+import { evictOldest } from "../core/git/evict-oldest.ts";
 import type { HostStatuses } from "../ports/git-host.ts";
 
 /** The pause between two reads of one kind in one repository. The cause is a setting, so there is no hurry. */
-export const readPauseMs = 3_600_000;
+export const readBackIntervalMs = 3_600_000;
 /** So many commits of a repository are read without that pause, because a new installation's owner is still watching. */
 const eagerReadsMax = 3;
 /** Contexts and repositories that are remembered, at some 300 bytes each. */
-const rememberedMax = 2_000;
+const cachedMax = 2_000;
 
 /** A commit status that is about to be written. */
-export interface ComingWrite {
+export interface UpcomingWrite {
   /** The repository's key. */
   readonly repository: string;
   readonly context: string;
@@ -28,41 +28,41 @@ export interface ComingWrite {
  * text. The status is read back at two moments: before its outcome, which finds a writer that deploys at the same time, and before
  * the next commit's status, which finds one that deploys later.
  */
-export class OtherWriters {
+export class OtherWriterDetector {
   /** By repository and context. Absent while the result of a write is not known. */
   readonly #lastWritten = new Map<string, { readonly sha: string; readonly id: number }>();
   /** The last read, and the number of reads so far, by moment and repository. */
   readonly #reads = new Map<string, { readonly sha: string; readonly ms: number; readonly count: number }>();
 
   /** Runs `write`, which returns the status's id. Returns the commit on which another writer's status was found, or "". */
-  async watch(coming: ComingWrite, statuses: Pick<HostStatuses, "newestId">, write: () => Promise<number>): Promise<string> {
-    const { repository, context, sha, isOwnCommit } = coming;
+  async watch(upcoming: UpcomingWrite, statuses: Pick<HostStatuses, "newestId">, write: () => Promise<number>): Promise<string> {
+    const { repository, context, sha, isOwnCommit } = upcoming;
     const key = `${repository} ${context}`.toLowerCase();
-    const overwritten = isOwnCommit ? await this.#readBack(key, coming, statuses) : "";
+    const overwritten = isOwnCommit ? await this.#readBack(key, upcoming, statuses) : "";
     if (isOwnCommit || this.#lastWritten.get(key)?.sha === sha) this.#lastWritten.delete(key);
     const id = await write();
     if (isOwnCommit && id > 0) this.#lastWritten.set(key, { sha, id });
-    forgetOldest(this.#lastWritten, rememberedMax);
+    evictOldest(this.#lastWritten, cachedMax);
     return overwritten;
   }
 
   /** Call this when a GitRepo comes from another shard, whose process may have written over our statuses. */
-  forget(): void {
+  reset(): void {
     this.#lastWritten.clear();
   }
 
-  async #readBack(key: string, coming: ComingWrite, statuses: Pick<HostStatuses, "newestId">): Promise<string> {
+  async #readBack(key: string, upcoming: UpcomingWrite, statuses: Pick<HostStatuses, "newestId">): Promise<string> {
     const last = this.#lastWritten.get(key);
-    if (last === undefined || (last.sha === coming.sha && !coming.isOutcome)) return "";
-    const moment = `${last.sha === coming.sha ? "outcome" : "next commit"} ${coming.repository}`;
-    const { sha = "", ms = 0, count = 0 } = this.#reads.get(moment) ?? {};
+    if (last === undefined || (last.sha === upcoming.sha && !upcoming.isOutcome)) return "";
+    const readKey = `${last.sha === upcoming.sha ? "outcome" : "next commit"} ${upcoming.repository}`;
+    const { sha = "", ms = 0, count = 0 } = this.#reads.get(readKey) ?? {};
     const isEager = count < eagerReadsMax && sha !== last.sha;
-    if (!isEager && coming.now < ms + readPauseMs) return "";
-    this.#reads.delete(moment);
-    this.#reads.set(moment, { sha: last.sha, ms: coming.now, count: count + 1 });
-    forgetOldest(this.#reads, rememberedMax);
+    if (!isEager && upcoming.now < ms + readBackIntervalMs) return "";
+    this.#reads.delete(readKey);
+    this.#reads.set(readKey, { sha: last.sha, ms: upcoming.now, count: count + 1 });
+    evictOldest(this.#reads, cachedMax);
     // A failed read must not stop the report. If the host has a problem, the write shows it.
-    const newestId = await statuses.newestId(last.sha, coming.context).catch(() => 0);
+    const newestId = await statuses.newestId(last.sha, upcoming.context).catch(() => 0);
     // Another of our own streams may have written there during the read.
     return newestId > last.id && this.#lastWritten.get(key) === last ? last.sha : "";
   }

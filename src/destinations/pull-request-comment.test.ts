@@ -9,16 +9,16 @@ import {
   type DestinationUnderTest,
 } from "../../test/modules/github/destination-under-test.ts";
 import { sampleRule } from "../../test/support/samples/rollout.ts";
-import type { Outcome } from "../core/delivery/stream/outcome.ts";
+import type { SendOutcome } from "../core/delivery/stream/outcome.ts";
 import type { PullRequest } from "../core/git/relation.ts";
 import { limits } from "../core/limits.ts";
-import { secondaryLimitMs } from "../hosts/github/rest-until.ts";
-import { commentMarker } from "../core/message/comment/comment-marker.ts";
+import { secondaryLimitMs } from "../hosts/github/rate-limit-end.ts";
+import { buildCommentMarker } from "../core/message/comment/comment-marker.ts";
 import type { CommentRow } from "../core/message/comment/comment-row.ts";
-import { type SampleChanges, sampleMessage } from "../core/message/sample-message.ts";
+import { type SampleOverrides, createSampleMessage } from "../core/message/sample-message.ts";
 import type { Rule } from "../core/notification/rule.ts";
 import { NotInstalledError } from "../hosts/shared/not-installed-error.ts";
-import { pullRequestComment } from "./pull-request-comment.ts";
+import { commentDestination } from "./pull-request-comment.ts";
 
 let under: DestinationUnderTest;
 let rows: readonly CommentRow[] = [];
@@ -64,25 +64,31 @@ async function merged(count: number): Promise<PullRequest[]> {
 interface Applied {
   readonly pullRequests: readonly PullRequest[];
   readonly event?: "GitRepoReady" | "GitRepoDeploying";
-  readonly changes?: SampleChanges;
+  readonly changes?: SampleOverrides;
   readonly verify?: boolean;
   readonly rule?: Rule;
 }
 
-async function apply({ pullRequests, event = "GitRepoReady", changes = {}, verify = false, rule }: Applied): Promise<Outcome> {
-  const message = sampleMessage(event, { pullRequests, ...changes });
+async function apply({
+  pullRequests,
+  event = "GitRepoReady",
+  changes = {},
+  verify = false,
+  rule,
+}: Applied): Promise<SendOutcome> {
+  const message = createSampleMessage(event, { pullRequests, ...changes });
   const attempt = attemptOf({ type: "pullRequestComment", body: "" }, message, {
     verify,
     ...(rule === undefined ? {} : { rule }),
   });
-  return await pullRequestComment.apply(attempt, under.io({ rows: () => rows }), neverAborted);
+  return await commentDestination.apply(attempt, under.io({ getRows: () => rows }), neverAborted);
 }
 
 const comments = (number: number) => under.github.world.comments("acme/shop", number);
 const writes = () => under.github.world.requests.filter((it) => it.method !== "GET").map((it) => it.method);
 const marker = () => {
   const { notification, destination } = sampleRule("pullRequestComment");
-  return commentMarker({ instance: testInstance, notification, destination });
+  return buildCommentMarker({ instance: testInstance, notification, destination });
 };
 
 describe("one comment for each pull request, edited in place", () => {
@@ -117,11 +123,11 @@ describe("one comment for each pull request, edited in place", () => {
     under.github.world.addToken("bob-token", "bob");
     const token = { namespace: "fleet-default", name: "bob", key: "token" };
     const rule = { ...sampleRule("pullRequestComment"), account: { apiUrl: "", credentials: { kind: "token", token } } } as const;
-    const message = sampleMessage("GitRepoReady", { pullRequests: [pullRequest!] });
+    const message = createSampleMessage("GitRepoReady", { pullRequests: [pullRequest!] });
     const attempt = attemptOf({ type: "pullRequestComment", body: "" } as const, message, { rule });
     const octokit = under.github.octokit("bob-token");
-    const io = under.io({ rows: () => rows, github: async () => octokit, login: "bob" });
-    expect(await pullRequestComment.apply(attempt, io, neverAborted)).toEqual({ kind: "delivered" });
+    const io = under.io({ getRows: () => rows, github: async () => octokit, login: "bob" });
+    expect(await commentDestination.apply(attempt, io, neverAborted)).toEqual({ kind: "delivered" });
     expect(comments(pullRequest!.number).map((it) => it.author.login)).toEqual([botLogin, "bob"]);
   });
 
@@ -255,11 +261,14 @@ describe("what goes wrong", () => {
   });
 
   test("not installed, or not on GitHub: an outcome parks though no pull request could be asked for", async () => {
-    const attempt = attemptOf({ type: "pullRequestComment", body: "" }, sampleMessage("GitRepoReady", { pullRequests: [] }));
+    const attempt = attemptOf(
+      { type: "pullRequestComment", body: "" },
+      createSampleMessage("GitRepoReady", { pullRequests: [] }),
+    );
     const io = under.io({ github: () => Promise.reject(new NotInstalledError("Install it there")) });
-    expect(await pullRequestComment.apply(attempt, io, neverAborted)).toMatchObject({ kind: "park", code: "NotInstalled" });
+    expect(await commentDestination.apply(attempt, io, neverAborted)).toMatchObject({ kind: "park", code: "NotInstalled" });
     const nowhere = { ...attempt, repository: null };
-    expect(await pullRequestComment.apply(nowhere, io, neverAborted)).toMatchObject({ kind: "park", code: "NotOnGitHub" });
+    expect(await commentDestination.apply(nowhere, io, neverAborted)).toMatchObject({ kind: "park", code: "NotOnGitHub" });
   });
 
   test("a missing permission is no locked conversation: it parks, and says which", async () => {
@@ -267,13 +276,13 @@ describe("what goes wrong", () => {
     const { world } = under.github;
     const { id } = world.install("acme/shop", { metadata: "read", pull_requests: "read" });
     const { token } = world.installations.createToken(id);
-    const attempt = attemptOf({ type: "pullRequestComment", body: "" }, sampleMessage("GitRepoReady", { pullRequests }));
+    const attempt = attemptOf({ type: "pullRequestComment", body: "" }, createSampleMessage("GitRepoReady", { pullRequests }));
     const io = under.io({
-      rows: () => rows,
+      getRows: () => rows,
       github: async () => under.github.octokit(token),
       login: "signalman[bot]",
     });
-    const outcome = await pullRequestComment.apply(attempt, io, neverAborted);
+    const outcome = await commentDestination.apply(attempt, io, neverAborted);
     expect(outcome).toMatchObject({
       kind: "park",
       code: "Refused",

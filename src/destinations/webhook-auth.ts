@@ -2,44 +2,47 @@ import type { SecretReference } from "../core/notification/rule.ts";
 import type { WebhookAuth } from "../core/destination/kinds/webhook-config.ts";
 import { maskedSecret } from "../secrets/masked-secret.ts";
 import { UnusableSecretError } from "../secrets/unusable-secret-error.ts";
-import type { UsableSecrets } from "../secrets/usable-secrets.ts";
+import type { ValidatingSecretReader } from "../secrets/secret-reader.ts";
 
 /** Builds the authentication headers. @throws UnusableSecretError, and the errors of `io.secret`. */
-export async function authHeaders(auth: WebhookAuth, secrets: UsableSecrets): Promise<Readonly<Record<string, string>>> {
+export async function buildAuthHeaders(
+  auth: WebhookAuth,
+  secrets: ValidatingSecretReader,
+): Promise<Readonly<Record<string, string>>> {
   switch (auth.kind) {
     case "none":
     case "body":
       return {};
     case "bearer":
-      return { authorization: `Bearer ${await secrets.read(auth.secret, token)}` };
+      return { authorization: `Bearer ${await secrets.read(auth.secret, validateToken)}` };
     case "basic":
-      return { authorization: `Basic ${await basic(auth, secrets)}` };
+      return { authorization: `Basic ${await encodeBasicAuth(auth, secrets)}` };
     case "header":
-      return { [auth.name.toLowerCase()]: await secrets.read(auth.secret, headerValue) };
+      return { [auth.name.toLowerCase()]: await secrets.read(auth.secret, validateHeaderValue) };
   }
 }
 
-async function basic(
+async function encodeBasicAuth(
   { username, password }: { username: SecretReference; password: SecretReference },
-  secrets: UsableSecrets,
+  secrets: ValidatingSecretReader,
 ): Promise<string> {
-  const [user, pass] = [await secrets.text(username), await secrets.text(password)];
+  const [user, passwordText] = [await secrets.readText(username), await secrets.readText(password)];
   if (user === maskedSecret) return maskedSecret;
   // RFC 7617: the first colon ends the user name.
   if (user.includes(":")) throw new UnusableSecretError(username, "a colon, which is not allowed in a user name");
-  const encoded = Buffer.from(`${user}:${pass}`).toString("base64");
+  const encoded = Buffer.from(`${user}:${passwordText}`).toString("base64");
   // An answer can repeat the header, so this form must be masked too.
   secrets.values.add(encoded);
   return encoded;
 }
 
-function token(value: string, refuse: (why: string) => never): string {
-  const text = headerValue(value, refuse);
-  return text.includes(" ") ? refuse("a space, which is not allowed in a token") : text;
+function validateToken(value: string, reject: (why: string) => never): string {
+  const text = validateHeaderValue(value, reject);
+  return text.includes(" ") ? reject("a space, which is not allowed in a token") : text;
 }
 
-function headerValue(value: string, refuse: (why: string) => never): string {
-  if (value === "") refuse("an empty value");
-  if (!/^[\x20-\x7e]+$/.test(value) || value.trim() !== value) refuse("characters that are not allowed in a header");
+function validateHeaderValue(value: string, reject: (why: string) => never): string {
+  if (value === "") reject("an empty value");
+  if (!/^[\x20-\x7e]+$/.test(value) || value.trim() !== value) reject("characters that are not allowed in a header");
   return value;
 }

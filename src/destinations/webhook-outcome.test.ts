@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { webhookOutcome } from "./webhook-outcome.ts";
+import { toWebhookOutcome } from "./webhook-outcome.ts";
 
 const now = Date.parse("2026-11-23T12:02:30.700Z");
 
 function answered(status: number, headers: Record<string, string> = {}) {
-  return webhookOutcome({ status, headers, body: "@everyone" }, { receiver: "hooks.example.com", now });
+  return toWebhookOutcome({ status, headers, body: "@everyone" }, { receiver: "hooks.example.com", now });
 }
 
 describe("what an answer means", () => {
@@ -47,7 +47,7 @@ describe("what an answer means", () => {
     [403, { "retry-after": "3", "x-ratelimit-remaining": "4990" }, "", now + 3_000],
     [403, { "x-ratelimit-remaining": "4990" }, '{"message": "You have exceeded a secondary rate limit."}', now + 60_000],
   ])("%i with %j and %j is a rate limit, and is tried again at its end", (status, headers, body, until) => {
-    const outcome = webhookOutcome({ status, headers, body }, { receiver: "hooks.example.com", now });
+    const outcome = toWebhookOutcome({ status, headers, body }, { receiver: "hooks.example.com", now });
     expect(outcome).toMatchObject({ kind: "retry", notBeforeMs: until, endpointUntilMs: until, isTooFast: true });
   });
 

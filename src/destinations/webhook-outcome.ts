@@ -1,10 +1,10 @@
-import type { Outcome } from "../core/delivery/stream/outcome.ts";
-import { retryAfterUntil } from "../http/retry-after.ts";
-import { rateLimitUntil } from "./webhook-rate-limit.ts";
+import type { SendOutcome } from "../core/delivery/stream/outcome.ts";
+import { parseRetryAfter } from "../http/retry-after.ts";
+import { parseRateLimitEnd } from "./webhook-rate-limit.ts";
 import type { HttpResponse } from "../http/request.ts";
 
 /** Temporary errors below 500 (RFC 9110, 8470): time-out and too early. */
-const passing = new Set([408, 425]);
+const transientStatuses = new Set([408, 425]);
 
 const parkCodes: Readonly<Record<number, keyof typeof remedies>> = {
   401: "Unauthorized",
@@ -25,40 +25,40 @@ const remedies = {
  * limits are retried, not before the time that they name. Any other status parks the message. The answer's body is untrusted, so
  * only `quoted` is shown, which the caller has made safe.
  */
-export function webhookOutcome(
+export function toWebhookOutcome(
   response: HttpResponse,
   { receiver, now, quoted = "" }: { receiver: string; now: number; quoted?: string },
-): Outcome {
+): SendOutcome {
   const { status, headers } = response;
-  const answered = `${receiver} returned ${status}${quoted === "" ? "" : ` (${quoted})`}`;
+  const statusText = `${receiver} returned ${status}${quoted === "" ? "" : ` (${quoted})`}`;
   if (isSignInPage(response)) {
-    const reason = `${answered} with a sign-in page: the token is invalid or has expired. ${remedies.Unauthorized}`;
+    const reason = `${statusText} with a sign-in page: the token is invalid or has expired. ${remedies.Unauthorized}`;
     return { kind: "park", code: "Unauthorized", reason };
   }
   if (status >= 200 && status < 300) return { kind: "delivered" };
   // A conflict concerns only this message: GitLab answers so while another status of the same commit is written.
   if (status === 409) {
-    const notBeforeMs = retryAfterUntil(headers["retry-after"], now);
-    return { kind: "retry", reason: answered, notBeforeMs, endpointUntilMs: 0, endpoint: "answered" };
+    const notBeforeMs = parseRetryAfter(headers["retry-after"], now);
+    return { kind: "retry", reason: statusText, notBeforeMs, endpointUntilMs: 0, endpoint: "answered" };
   }
-  const limitMs = rateLimitUntil(response, now);
+  const limitMs = parseRateLimitEnd(response, now);
   if (limitMs !== null) {
-    const reason = status === 429 ? answered : `${answered}: rate limit exceeded`;
+    const reason = status === 429 ? statusText : `${statusText}: rate limit exceeded`;
     return { kind: "retry", reason, notBeforeMs: limitMs, endpointUntilMs: limitMs, isTooFast: true };
   }
-  if (status >= 500 || passing.has(status)) {
-    const until = retryAfterUntil(headers["retry-after"], now);
-    return { kind: "retry", reason: answered, notBeforeMs: until, endpointUntilMs: until };
+  if (status >= 500 || transientStatuses.has(status)) {
+    const until = parseRetryAfter(headers["retry-after"], now);
+    return { kind: "retry", reason: statusText, notBeforeMs: until, endpointUntilMs: until };
   }
   if (status >= 300 && status < 400) {
     return {
       kind: "park",
       code: "Refused",
-      reason: `${answered}: redirects are not followed. Use the URL that the receiver redirects to.`,
+      reason: `${statusText}: redirects are not followed. Use the URL that the receiver redirects to.`,
     };
   }
   const code = parkCodes[status] ?? "Refused";
-  return { kind: "park", code, reason: `${answered}. ${remedies[code]}` };
+  return { kind: "park", code, reason: `${statusText}. ${remedies[code]}` };
 }
 
 /** Azure DevOps answers so, and not with 401. Any other 203 is a success whose body a proxy has changed (RFC 9110). */

@@ -1,9 +1,9 @@
 import { limits } from "../core/limits.ts";
 import type { HttpResponse } from "../http/request.ts";
-import { retryAfterUntil } from "../http/retry-after.ts";
+import { parseRetryAfter } from "../http/retry-after.ts";
 
 /** GitHub asks for a minute's pause after a secondary limit that names no time. */
-const unnamedPauseMs = 60_000;
+const defaultPauseMs = 60_000;
 
 /** A greater number of seconds is a Unix time, as from GitHub and GitLab. A smaller one is a duration, as from Mattermost. */
 const durationMaxSeconds = 1_000_000_000;
@@ -12,16 +12,16 @@ const durationMaxSeconds = 1_000_000_000;
  * The end of the rate limit that a response reports, in milliseconds since the epoch; 0 if it names no time, and null if it reports
  * no limit. GitHub answers a limit with 403 too.
  */
-export function rateLimitUntil({ status, headers, body }: HttpResponse, now: number): number | null {
+export function parseRateLimitEnd({ status, headers, body }: HttpResponse, now: number): number | null {
   if (status !== 429 && status !== 403) return null;
-  if (headers["retry-after"] !== undefined) return retryAfterUntil(headers["retry-after"], now);
+  if (headers["retry-after"] !== undefined) return parseRetryAfter(headers["retry-after"], now);
   const header = (name: string) => (headers[`x-ratelimit-${name}`] ?? headers[`ratelimit-${name}`])?.trim() ?? "";
-  if (header("remaining") === "0") return resetMs(Number(header("reset")), now);
+  if (header("remaining") === "0") return toResetMs(Number(header("reset")), now);
   if (status === 429) return 0;
-  return /secondary rate limit|rate limit exceeded|abuse detection/i.test(body) ? now + unnamedPauseMs : null;
+  return /secondary rate limit|rate limit exceeded|abuse detection/i.test(body) ? now + defaultPauseMs : null;
 }
 
-function resetMs(seconds: number, now: number): number {
+function toResetMs(seconds: number, now: number): number {
   const untilMs = Math.ceil(seconds * 1_000) + (seconds > durationMaxSeconds ? 0 : now);
   return untilMs > now ? Math.min(untilMs, now + limits.retryAfterMaxMs) : 0;
 }

@@ -9,7 +9,7 @@ import type { WebhookConfig } from "../core/destination/kinds/webhook-config.ts"
 import { createHttpClient, type HttpClient } from "../http/client.ts";
 import type { DestinationIo } from "./destination.ts";
 import type { HttpRequest } from "../http/request.ts";
-import { webhook } from "./webhook.ts";
+import { webhookDestination } from "./webhook.ts";
 
 const at = (key: string): SecretReference => ({ ...token, key });
 const trusting: WebhookConfig["tls"] = { ca: at("ca"), client: null };
@@ -44,10 +44,10 @@ async function sendTo(url: string, tls: WebhookConfig["tls"], secrets: Readonly<
   const known = new Map(Object.entries({ ca: authority.certificate, cert: client.certificate, key: client.key, ...secrets }));
   const io = {
     http: (request: HttpRequest, signal: AbortSignal) => http.request(request, signal),
-    secret: async ({ key }: SecretReference) => known.get(key) ?? "",
+    readSecret: async ({ key }: SecretReference) => known.get(key) ?? "",
     now: () => now,
   };
-  return await webhook.apply(attemptWith({ url, tls }), io as Partial<DestinationIo> as DestinationIo, never);
+  return await webhookDestination.apply(attemptWith({ url, tls }), io as Partial<DestinationIo> as DestinationIo, never);
 }
 
 describe("a custom CA", () => {

@@ -3,14 +3,14 @@ import type { AddressInfo } from "node:net";
 import * as fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
 import { attemptWith, never, now, outcomeOf, send, stream, token } from "../../test/modules/webhooks/webhook-under-test.ts";
-import { sampleMessage } from "../core/message/sample-message.ts";
+import { createSampleMessage } from "../core/message/sample-message.ts";
 import { createHttpClient } from "../http/client.ts";
 import { EgressRefusedError } from "../http/egress.ts";
 import { HttpError } from "../http/http-error.ts";
 import type { DestinationIo } from "./destination.ts";
 import type { HttpRequest } from "../http/request.ts";
 import { SecretMissingError } from "../secrets/secret-missing-error.ts";
-import { webhook } from "./webhook.ts";
+import { webhookDestination } from "./webhook.ts";
 
 describe("the request", () => {
   test("an event: headers and the documented JSON", async () => {
@@ -90,9 +90,9 @@ describe("the request", () => {
   test("no message smuggles a second JSON value or a header line", async () => {
     await fc.assert(
       fc.asyncProperty(fc.string({ unit: "binary" }), async (text) => {
-        const message = sampleMessage("GitRepoReady", {
+        const message = createSampleMessage("GitRepoReady", {
           target: text,
-          gitRepo: { ...sampleMessage("GitRepoReady").gitRepo, repo: text },
+          gitRepo: { ...createSampleMessage("GitRepoReady").gitRepo, repo: text },
         });
         for (const format of ["event", "template"] as const) {
           const { sent } = await send({ format, body: '{"repo": "{{gitRepo.repo}}"}' }, {}, message);
@@ -126,7 +126,7 @@ describe("credentials come from Secrets, when they are used", () => {
     ],
     [
       "a key that is missing",
-      new SecretMissingError(token, { fault: "noKey", text: 'has no key "token". Add the key' }),
+      new SecretMissingError(token, { problem: "noKey", text: 'has no key "token". Add the key' }),
       'Secret fleet-default/hook has no key "token". Add the key; Signalman checks again within a minute.',
     ],
     [
@@ -221,7 +221,7 @@ describe("over a real connection", () => {
     );
     const attempt = attemptWith({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/hook` });
     const io = { http: (request: HttpRequest, signal: AbortSignal) => http.request(request, signal), now: () => now };
-    expect(await webhook.apply(attempt, io as DestinationIo, never)).toEqual({ kind: "delivered" });
+    expect(await webhookDestination.apply(attempt, io as DestinationIo, never)).toEqual({ kind: "delivered" });
     expect(seen).toEqual([["POST", "/hook", "GitRepoReady", "prod", attempt.message.id]]);
   });
 });

@@ -1,15 +1,15 @@
 import type { SecretNeed } from "../core/state/secret-needs.ts";
-import type { SecretAnswers, SecretCheck } from "../core/state/secret-checks.ts";
+import type { SecretResults, SecretCheck } from "../core/state/secret-checks.ts";
 import { readAccount } from "../hosts/shared/read-account.ts";
 import { SecretMissingError } from "../secrets/secret-missing-error.ts";
 import { UnusableSecretError } from "../secrets/unusable-secret-error.ts";
-import { type SecretSource, UsableSecrets } from "../secrets/usable-secrets.ts";
-import { errorText } from "../hosts/shared/unanswered.ts";
+import { type SecretSource, ValidatingSecretReader } from "../secrets/secret-reader.ts";
+import { formatHostError } from "../hosts/shared/request-errors.ts";
 import { readWebhookSecrets } from "../destinations/webhook-secrets.ts";
 
 /** Reads a need's Secrets as a message does, and sends nothing. Throws what the message would fail with. */
-export async function trySecrets(need: SecretNeed, source: SecretSource, signal: AbortSignal): Promise<void> {
-  const secrets = new UsableSecrets(source, signal);
+export async function verifySecrets(need: SecretNeed, source: SecretSource, signal: AbortSignal): Promise<void> {
+  const secrets = new ValidatingSecretReader(source, signal);
   await ("account" in need ? readAccount(need.account, secrets) : readWebhookSecrets(need.webhook, secrets));
 }
 
@@ -18,21 +18,21 @@ export async function checkSecrets(
   needs: readonly SecretNeed[],
   source: SecretSource,
   signal: AbortSignal,
-): Promise<SecretAnswers> {
-  const answers = new Map<string, SecretCheck>();
+): Promise<SecretResults> {
+  const results = new Map<string, SecretCheck>();
   for (const need of needs) {
     try {
       signal.throwIfAborted();
-      await trySecrets(need, source, signal);
-      answers.set(need.key, { kind: "usable" });
+      await verifySecrets(need, source, signal);
+      results.set(need.key, { kind: "usable" });
     } catch (error) {
-      const isOfSecret = error instanceof SecretMissingError || error instanceof UnusableSecretError;
-      answers.set(need.key, isOfSecret ? { kind: "unusable", reason: error.message } : unanswered(error));
+      const isSecretError = error instanceof SecretMissingError || error instanceof UnusableSecretError;
+      results.set(need.key, isSecretError ? { kind: "unusable", reason: error.message } : toUnknownSecretCheck(error));
     }
   }
-  return answers;
+  return results;
 }
 
-export function unanswered(error: unknown): SecretCheck {
-  return { kind: "unknown", reason: `A Secret could not be read: ${errorText(error)}.` };
+export function toUnknownSecretCheck(error: unknown): SecretCheck {
+  return { kind: "unknown", reason: `A Secret could not be read: ${formatHostError(error)}.` };
 }

@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { sampleRule } from "../../test/support/samples/rollout.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
-import { sampleMessage } from "../core/message/sample-message.ts";
-import { anyRepository } from "../core/notification/resolving/repository-policy.ts";
+import { createSampleMessage } from "../core/message/sample-message.ts";
+import { allowAnyRepository } from "../core/notification/resolving/repository-policy.ts";
 import type { CoreEffect } from "../core/state/core-effect.ts";
 import { newCoreState } from "../core/state/core-state.ts";
 import type { GitHost, HostedRepository, HostStatus } from "../ports/git-host.ts";
@@ -29,7 +29,7 @@ function deafActor() {
   const host: GitHost = {
     title: "GitHub",
     expectsAccess: true,
-    failureOf: (error, now) => ({ kind: "lost", mayHaveArrived: false, settledMs: now, reason: String(error) }),
+    classifyError: (error, now) => ({ kind: "lost", mayHaveArrived: false, settledMs: now, reason: String(error) }),
     open: async () => ({ statuses }) as unknown as HostedRepository,
   };
   const slots = new SlotMemories();
@@ -37,13 +37,13 @@ function deafActor() {
     clock,
     store: { load: never, loadOthers: never, save: never, remove: never },
     host: { relation: never, branchHead: never, pullRequests: never, pullRequest: never },
-    io: () => ({ host, http: never, secret: never, inSlot: (slot, work) => slots.inSlot(slot, work) }),
+    io: () => ({ host, http: never, readSecret: never, withSlot: (slot, work) => slots.withSlot(slot, work) }),
     slots,
     instance: { name: "", cluster: "c", shard: "" },
     note: () => {},
     signal: new AbortController().signal,
   });
-  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   const passTo = async (ms: number) => {
     await turn();
     clock.moveTo(ms);
@@ -53,7 +53,7 @@ function deafActor() {
 }
 
 function send(type: "webhook" | "commitStatus", event: "GitRepoReady" | "GitRepoFailed" = "GitRepoReady"): CoreEffect {
-  const message = { ...sampleMessage(event), pullRequests: [], commitResults: [] };
+  const message = { ...createSampleMessage(event), pullRequests: [], commitResults: [] };
   return { kind: "send", send: { stream: "s", rule: sampleRule(type), message, verify: true } };
 }
 

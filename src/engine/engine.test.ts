@@ -1,17 +1,17 @@
 import { MemoryDeliveryStore } from "../commands/replay/memory-delivery-store.ts";
 import { describe, expect, test, vi } from "vitest";
-import { sampleMessage } from "../core/message/sample-message.ts";
+import { createSampleMessage } from "../core/message/sample-message.ts";
 import type { NotificationReport } from "../core/state/core-effect.ts";
 import { newCoreState } from "../core/state/core-state.ts";
-import { anyRepository } from "../core/notification/resolving/repository-policy.ts";
-import { dueMs } from "../core/step.ts";
-import { project } from "../core/fleet/project.ts";
+import { allowAnyRepository } from "../core/notification/resolving/repository-policy.ts";
+import { getNextStepMs } from "../core/step.ts";
+import { projectObject } from "../core/fleet/project.ts";
 import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
 import type { DestinationIo } from "../destinations/destination.ts";
 import { sampleRule } from "../../test/support/samples/rollout.ts";
 import { Actor, type ActorPorts } from "./actor.ts";
 import { Engine } from "./engine.ts";
-import type { SaveAnswer } from "../ports/ports.ts";
+import type { SaveResult } from "../ports/ports.ts";
 import { SlotMemories } from "./slot-memories.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { hostThrough } from "../../test/modules/github/host-of.ts";
@@ -22,11 +22,11 @@ const unexpected = async () => {
 
 function ports(fields: Partial<ActorPorts> = {}): ActorPorts {
   const slots = new SlotMemories();
-  const io: Omit<DestinationIo, "rows" | "now"> = {
+  const io: Omit<DestinationIo, "getRows" | "now"> = {
     host: hostThrough(unexpected),
     http: async () => ({ status: 204, headers: {}, body: "" }),
-    secret: unexpected,
-    inSlot: (slot, work) => slots.inSlot(slot, work),
+    readSecret: unexpected,
+    withSlot: (slot, work) => slots.withSlot(slot, work),
   };
   return {
     clock: new VirtualClock(1_000_000),
@@ -46,8 +46,8 @@ function ports(fields: Partial<ActorPorts> = {}): ActorPorts {
   };
 }
 
-const state = () => newCoreState({ shard: "", repositoryPolicy: anyRepository });
-const send = { stream: "s", rule: sampleRule("webhook"), message: sampleMessage("GitRepoReady"), verify: false };
+const state = () => newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
+const send = { stream: "s", rule: sampleRule("webhook"), message: createSampleMessage("GitRepoReady"), verify: false };
 const document: DeliveryDocument = {
   namespace: "fleet-default",
   name: "d-1",
@@ -73,13 +73,13 @@ describe("Actor: every effect is answered by exactly one input, whatever happens
   });
 
   test("a destination that throws gives an unknown outcome", async () => {
-    const io = { ...ports().io(send), inSlot: unexpected, http: unexpected };
+    const io = { ...ports().io(send), withSlot: unexpected, http: unexpected };
     const broken = { ...send, rule: { ...sampleRule("webhook"), config: null as never } };
     const answer = await new Actor(ports({ io: () => io })).perform({ kind: "send", send: broken }, state());
     expect(answer).toMatchObject({ kind: "sent", outcome: { kind: "unknown" } });
   });
 
-  test.each<[SaveAnswer, string]>([
+  test.each<[SaveResult, string]>([
     [{ kind: "saved" }, "saved"],
     [{ kind: "conflict", stored: null }, "saveConflicted"],
     [{ kind: "failed", reason: "down" }, "saveFailed"],
@@ -130,14 +130,14 @@ describe("Engine", () => {
     status = 204,
     answering = Promise.resolve(),
     destinations = notification.spec.destinations,
-    saved = (): SaveAnswer => ({ kind: "saved" }),
+    saved = (): SaveResult => ({ kind: "saved" }),
   } = {}) {
     const clock = new VirtualClock(1_000_000);
     const requests: string[] = [];
     const saves: DeliveryDocument["spec"][] = [];
     const reports: NotificationReport[] = [];
     const plain = ports();
-    const save = async ({ spec }: DeliveryDocument): Promise<SaveAnswer> => (saves.push(spec), saved());
+    const save = async ({ spec }: DeliveryDocument): Promise<SaveResult> => (saves.push(spec), saved());
     const store = Object.assign(new MemoryDeliveryStore(), { save });
     const io = () => ({
       ...plain.io(send),
@@ -151,7 +151,7 @@ describe("Engine", () => {
     const engine = new Engine({ state: state(), clock, actor: new Actor(ports({ clock, store, io, note })) });
     engine.feed({ kind: "loaded", documents: [] });
     engine.feed({ kind: "notification", change: { kind: "put", object: { ...notification, spec: { destinations } } } });
-    const record = project(refusedGitRepo);
+    const record = projectObject(refusedGitRepo);
     if (record !== null) engine.feed({ kind: "fleet", change: { kind: "put", record } });
     engine.feed({ kind: "synced" });
     await engine.idle();
@@ -179,7 +179,7 @@ describe("Engine", () => {
 
   test("draining stores the decisions and sends nothing new", async () => {
     const { engine, clock, requests, saves } = await failing();
-    const next = project({ ...refusedGitRepo, status: { ...refusedGitRepo.status, commit: "d".repeat(40) } });
+    const next = projectObject({ ...refusedGitRepo, status: { ...refusedGitRepo.status, commit: "d".repeat(40) } });
     if (next !== null) engine.feed({ kind: "fleet", change: { kind: "put", record: next } });
     await engine.idle();
     const before = saves.length;
@@ -198,7 +198,7 @@ describe("Engine", () => {
       destinations: ["first", "second"].map((name) => ({ name, webhook: { url: `https://${name}.example.com/x` } })),
     });
     const stored = () => saves.findLast((it) => it.destination === "second");
-    const counts = () => [engine.streams(), stored(), reports.at(-1)?.streams].map((it) => [it?.pending, it?.failing]);
+    const counts = () => [engine.countStreams(), stored(), reports.at(-1)?.streams].map((it) => [it?.pending, it?.failing]);
     for (let ms = 1_010_000; ms < 1_060_000; ms += 1_000) {
       clock.moveTo(ms);
       await engine.idle();
@@ -210,7 +210,7 @@ describe("Engine", () => {
     ]);
     // No destination subscribes to the start of the next commit's rollout.
     const status = { ...refusedGitRepo.status, commit: "d".repeat(40), gitJobStatus: "Current", conditions: [] };
-    const next = project({ ...refusedGitRepo, status });
+    const next = projectObject({ ...refusedGitRepo, status });
     if (next !== null) engine.feed({ kind: "fleet", change: { kind: "put", record: next } });
     for (let ms = 1_060_000; ms < 1_090_000; ms += 1_000) {
       clock.moveTo(ms);
@@ -239,7 +239,7 @@ describe("Engine", () => {
 
   test("draining waits for a write that has to be tried again", async () => {
     let isDown = false;
-    const saved = (): SaveAnswer => (isDown ? { kind: "failed", reason: "down" } : { kind: "saved" });
+    const saved = (): SaveResult => (isDown ? { kind: "failed", reason: "down" } : { kind: "saved" });
     const { engine, clock, requests, saves } = await failing({ saved });
     isDown = true;
     clock.moveTo(1_010_000);
@@ -267,7 +267,7 @@ describe("Engine", () => {
     const engine = new Engine({ state: core, clock, actor: new Actor(ports({ clock })) });
     engine.feed({ kind: "notification", change: { kind: "put", object: notification } });
     await engine.idle();
-    expect(dueMs(core)).toBe(Infinity);
+    expect(getNextStepMs(core)).toBe(Infinity);
     engine.stop();
   });
 });

@@ -1,13 +1,13 @@
 import type { CoreEffect } from "../core/state/core-effect.ts";
 import type { CoreState } from "../core/state/core-state.ts";
-import { reportedFailureOf } from "../core/delivery/storage/reported-failure.ts";
-import { stuckCauses, owesReport } from "../core/active-rules/stuck-reports.ts";
-import { type CoreInput, dueMs, step } from "../core/step.ts";
+import { getReportedFailure } from "../core/delivery/storage/reported-failure.ts";
+import { stuckCauses, hasOutstandingReport } from "../core/active-rules/stuck-reports.ts";
+import { type CoreInput, getNextStepMs, step } from "../core/step.ts";
 import type { Actor } from "./actor.ts";
 import type { Clock } from "../clock/clock.ts";
 
 /** The longest wait for `idle` after `drain`: from SIGTERM to exit 0. Kubernetes kills after 30 s. */
-export const shutdownMs = 10_000;
+export const shutdownTimeoutMs = 10_000;
 
 /**
  * The loop: takes inputs, lets the core decide, performs the effects, and feeds their results back. The core never awaits.
@@ -17,13 +17,13 @@ export class Engine {
   readonly #state: CoreState;
   readonly #clock: Clock;
   readonly #actor: Actor;
-  readonly #schedule: (turn: () => void) => void;
+  readonly #schedule: (runStep: () => void) => void;
   /** Waiting inputs. Bounded by the reflectors' limit for one turn of the event loop, plus one result for each effect. */
   #inputs: CoreInput[] = [];
-  #isTurnDue = false;
+  #isStepScheduled = false;
   readonly #inFlight = { workloads: 0, others: 0 };
   #cancelWake: () => void = () => {};
-  #idle: (() => void)[] = [];
+  #idleWaiters: (() => void)[] = [];
   #isStopped = false;
   #isDraining = false;
 
@@ -37,7 +37,7 @@ export class Engine {
     state: CoreState;
     clock: Clock;
     actor: Actor;
-    schedule?: (turn: () => void) => void;
+    schedule?: (runStep: () => void) => void;
   }) {
     this.#state = state;
     this.#clock = clock;
@@ -49,27 +49,27 @@ export class Engine {
   feed(input: CoreInput): void {
     if (this.#isStopped) return;
     this.#inputs.push(input);
-    this.#scheduleTurn();
+    this.#scheduleStep();
   }
 
   /** Resolves when no input is waiting and no effect is running. Does not wait for timers. */
   async idle(): Promise<void> {
     if (this.#isStopped || !this.#isBusy()) return;
-    await new Promise<void>((resolve) => this.#idle.push(resolve));
+    await new Promise<void>((resolve) => this.#idleWaiters.push(resolve));
   }
 
   /** Counts all streams, those with a message to send, and those that fail to send. */
-  streams(): { readonly total: number; readonly pending: number; readonly failing: number } {
+  countStreams(): { readonly total: number; readonly pending: number; readonly failing: number } {
     const streams = [...this.#state.delivery.streams.values()];
     return {
       total: streams.length,
-      pending: streams.filter(owesReport).length,
-      failing: streams.filter((it) => reportedFailureOf(this.#state.delivery, it) !== "").length,
+      pending: streams.filter(hasOutstandingReport).length,
+      failing: streams.filter((it) => getReportedFailure(this.#state.delivery, it) !== "").length,
     };
   }
 
   /** Counts the streams whose report is overdue, for every cause. */
-  stuck(): ReadonlyMap<string, number> {
+  countStuckStreams(): ReadonlyMap<string, number> {
     const byCause = Map.groupBy(this.#state.delivery.streams.values(), (it) => it.stuck?.cause);
     return new Map(stuckCauses.map((cause) => [cause, byCause.get(cause)?.length ?? 0]));
   }
@@ -88,19 +88,19 @@ export class Engine {
     this.#isStopped = true;
     this.#inputs = [];
     this.#cancelWake();
-    this.#settleIdle();
+    this.#notifyIfIdle();
   }
 
-  #scheduleTurn(): void {
-    if (this.#isTurnDue || this.#isStopped) return;
-    this.#isTurnDue = true;
+  #scheduleStep(): void {
+    if (this.#isStepScheduled || this.#isStopped) return;
+    this.#isStepScheduled = true;
     this.#schedule(() => {
-      this.#isTurnDue = false;
-      if (!this.#isStopped) this.#turn();
+      this.#isStepScheduled = false;
+      if (!this.#isStopped) this.#runStep();
     });
   }
 
-  #turn(): void {
+  #runStep(): void {
     const inputs = this.#inputs;
     this.#inputs = [];
     if (this.#clock.aheadMs !== undefined) inputs.push({ kind: "clock", aheadMs: this.#clock.aheadMs() });
@@ -108,26 +108,26 @@ export class Engine {
     const effects = step(this.#state, inputs, now);
     for (const effect of effects) this.#perform(effect);
     this.#cancelWake();
-    const next = dueMs(this.#state);
-    if (next <= now) this.#scheduleTurn();
-    this.#cancelWake = next <= now || next === Infinity ? () => {} : this.#clock.wakeAt(next, () => this.#scheduleTurn());
-    this.#settleIdle();
+    const next = getNextStepMs(this.#state);
+    if (next <= now) this.#scheduleStep();
+    this.#cancelWake = next <= now || next === Infinity ? () => {} : this.#clock.wakeAt(next, () => this.#scheduleStep());
+    this.#notifyIfIdle();
   }
 
   #perform(effect: CoreEffect): void {
     // A message that is not sent now is sent by the next process: its intent is stored.
     if (this.#isDraining && ["send", "ask", "takeOver", "readWorkloads", "checkSecrets"].includes(effect.kind)) return;
-    void this.#learn(effect);
+    void this.#executeEffect(effect);
   }
 
   /** An actor never rejects: every effect is answered. */
-  async #learn(effect: CoreEffect): Promise<void> {
+  async #executeEffect(effect: CoreEffect): Promise<void> {
     const counter = effect.kind === "readWorkloads" ? "workloads" : "others";
     this.#inFlight[counter] += 1;
-    const answer = await this.#actor.perform(effect, this.#state);
+    const result = await this.#actor.perform(effect, this.#state);
     this.#inFlight[counter] -= 1;
-    if (answer !== null) this.feed(answer);
-    this.#settleIdle();
+    if (result !== null) this.feed(result);
+    this.#notifyIfIdle();
   }
 
   /** During shutdown an unwritten Delivery counts as busy, so that `idle` waits for the retry of a failed write. */
@@ -135,13 +135,13 @@ export class Engine {
     if (this.#isDraining && this.#state.delivery.unwritten.size > 0) return true;
     // A downstream cluster that hangs must not delay the shutdown, and with it the next holder of the Lease.
     if (!this.#isDraining && this.#inFlight.workloads > 0) return true;
-    return this.#inputs.length > 0 || this.#isTurnDue || this.#inFlight.others > 0;
+    return this.#inputs.length > 0 || this.#isStepScheduled || this.#inFlight.others > 0;
   }
 
-  #settleIdle(): void {
+  #notifyIfIdle(): void {
     if (this.#isBusy() && !this.#isStopped) return;
-    const waiting = this.#idle;
-    this.#idle = [];
+    const waiting = this.#idleWaiters;
+    this.#idleWaiters = [];
     for (const resolve of waiting) resolve();
   }
 }

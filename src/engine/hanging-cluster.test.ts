@@ -1,15 +1,15 @@
 import { expect, test, vi } from "vitest";
 import { everyCluster } from "../../test/support/workloads/downstream.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
-import { anyRepository } from "../core/notification/resolving/repository-policy.ts";
+import { allowAnyRepository } from "../core/notification/resolving/repository-policy.ts";
 import { newCoreState } from "../core/state/core-state.ts";
 import type { WorkloadRead } from "../core/workloads/workload-reads.ts";
 import { Actor, type ActorPorts } from "./actor.ts";
 import { Engine } from "./engine.ts";
 
 test("a downstream cluster that hangs does not delay the shutdown", async () => {
-  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository, workloadAccess: everyCluster });
-  state.workloads!.request(state.workloads!.question("shop", "key", 0), { purpose: "cause" } as WorkloadRead);
+  const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository, workloadAccess: everyCluster });
+  state.workloads!.request(state.workloads!.getOrCreateQuery("shop", "key", 0), { purpose: "cause" } as WorkloadRead);
   const read = vi.fn(() => new Promise<never>(() => {}));
   const engine = new Engine({
     state,

@@ -1,9 +1,9 @@
 import type { CoreEffect, NotificationReport, NotificationWarning } from "../core/state/core-effect.ts";
-import type { Note } from "../core/delivery/stream/effect.ts";
+import type { DeliveryNote } from "../core/delivery/stream/effect.ts";
 import type { Log } from "../telemetry/log.ts";
 import type { Metrics } from "../telemetry/metrics.ts";
 
-export interface NotesOptions {
+export interface NoteHandlerOptions {
   readonly log: Log;
   readonly metrics: Metrics;
   /** Milliseconds since the epoch. */
@@ -15,22 +15,24 @@ export interface NotesOptions {
 }
 
 /** Turns the core's decisions into logs, metrics and reports. This is the only place that shows their reasons to users. */
-export function createNotes(options: NotesOptions): (effect: Extract<CoreEffect, { kind: "note" | "report" | "warn" }>) => void {
+export function createNoteHandler(
+  options: NoteHandlerOptions,
+): (effect: Extract<CoreEffect, { kind: "note" | "report" | "warn" }>) => void {
   return (effect) => {
     if (effect.kind === "report") options.report(effect.report);
     else if (effect.kind === "warn") warn(effect.warning, options);
-    else take(effect.note, options);
+    else recordNote(effect.note, options);
   };
 }
 
-function warn(warning: NotificationWarning, options: NotesOptions): void {
+function warn(warning: NotificationWarning, options: NoteHandlerOptions): void {
   const { notification, code, message } = warning;
   // Each abandoned message has its own line in the log already.
   if (code !== "Abandoned") options.log.warn({ notification, code }, message);
   options.warn(warning);
 }
 
-function take(note: Note, { log, metrics, now }: NotesOptions): void {
+function recordNote(note: DeliveryNote, { log, metrics, now }: NoteHandlerOptions): void {
   switch (note.kind) {
     case "dropped":
       metrics.count("signalman_messages_withheld_total", { reason: "dropped" });
@@ -48,7 +50,10 @@ function take(note: Note, { log, metrics, now }: NotesOptions): void {
       log.warn({ stream: note.stream, event: note.message.event, reason: note.reason }, "not sent: `when` cannot be evaluated");
       return;
     case "handover":
-      log[note.outcome === "taken" ? "info" : "warn"]({ gitRepo: note.gitRepo, reason: note.reason }, handovers[note.outcome]);
+      log[note.outcome === "taken" ? "info" : "warn"](
+        { gitRepo: note.gitRepo, reason: note.reason },
+        handoverMessages[note.outcome],
+      );
       return;
     case "defect":
       metrics.count("signalman_defects_total", {});
@@ -69,20 +74,20 @@ function take(note: Note, { log, metrics, now }: NotesOptions): void {
       );
       return;
     default:
-      takeMessage(note, { log, metrics, now });
+      recordMessageNote(note, { log, metrics, now });
   }
 }
 
-const handovers: Readonly<Record<Extract<Note, { kind: "handover" }>["outcome"], string>> = {
+const handoverMessages: Readonly<Record<Extract<DeliveryNote, { kind: "handover" }>["outcome"], string>> = {
   taken: "the GitRepo moved from another shard: continuing from that shard's state",
   awaited: "the GitRepo moved from another shard: waiting for that shard to release it",
   forced: "the GitRepo moved from another shard, which did not release it: continuing without that shard's final state",
   unread: "cannot read the GitRepo's state from other shards: waiting",
 };
 
-type MessageNote = Extract<Note, { message: unknown }>;
+type MessageNote = Extract<DeliveryNote, { message: unknown }>;
 
-function takeMessage(note: MessageNote, { log, metrics, now }: Pick<NotesOptions, "log" | "metrics" | "now">): void {
+function recordMessageNote(note: MessageNote, { log, metrics, now }: Pick<NoteHandlerOptions, "log" | "metrics" | "now">): void {
   const { message, rule, stream, kind } = note;
   const destination = rule.config.type;
   metrics.count("signalman_messages_total", { destination, event: message.event, outcome: kind });

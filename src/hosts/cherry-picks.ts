@@ -1,4 +1,4 @@
-import { type UnknownOriginal, isFullSha, pickedShas } from "../core/git/copies.ts";
+import { type UnknownOriginal, isFullSha, parseCherryPickShas } from "../core/git/cherry-pick-trailers.ts";
 import type { CommitNode, PullRequest } from "../core/git/relation.ts";
 import type { FoundCommit, HostGit } from "../ports/git-host.ts";
 
@@ -33,25 +33,26 @@ export class CherryPicks {
   }
 
   /** The commits that a merge commit brought, as parts of its pull request. */
-  async broughtBy(merge: FoundCommit): Promise<readonly FoundCommit[]> {
+  async listMergedCommits(merge: FoundCommit): Promise<readonly FoundCommit[]> {
     const range = merge.parents.length > 1 ? await this.#range(merge.parents[0], merge.sha) : [];
     return range
       .filter((it) => it.sha !== merge.sha)
       .map((it) => ({ ...it, author: "", pullRequest: merge.pullRequest ?? null }));
   }
 
-  async originalsOf({ sha, message }: FoundCommit): Promise<readonly Original[]> {
-    const picked = pickedShas(message).slice(0, Math.max(0, pickedMax - this.#pickedCount));
+  async findOriginals({ sha, message }: FoundCommit): Promise<readonly Original[]> {
+    const picked = parseCherryPickShas(message).slice(0, Math.max(0, pickedMax - this.#pickedCount));
     this.#pickedCount += picked.length;
     const found = await this.#describe(picked);
-    for (const named of picked) if (found.every((it) => it.sha !== named)) this.unknownOriginals.push({ commit: sha, named });
+    for (const originalSha of picked)
+      if (found.every((it) => it.sha !== originalSha)) this.unknownOriginals.push({ commit: sha, originalSha });
     const originals: Original[] = [];
     for (const commit of found) {
-      const pullRequest = commit.pullRequest ?? (await this.#mergedWith(commit));
+      const pullRequest = commit.pullRequest ?? (await this.#findMergingPullRequest(commit));
       if (pullRequest === null) continue;
       const original = this.#originals.get(pullRequest.number) ?? {
         pullRequest: { ...pullRequest, isCopy: true },
-        commits: await this.madeBy(pullRequest),
+        commits: await this.listCommitsCreatedByMerge(pullRequest),
       };
       this.#originals.set(pullRequest.number, original);
       originals.push(original);
@@ -60,10 +61,10 @@ export class CherryPicks {
   }
 
   /** Gitea names a pull request only for its last commit. This finds the merge or the rebase that brought `sha` to the default branch. */
-  async #mergedWith({ sha }: CommitNode): Promise<PullRequest | null> {
+  async #findMergingPullRequest({ sha }: CommitNode): Promise<PullRequest | null> {
     this.#defaultHead ??= await this.#git.branchHead(await this.#git.defaultBranch());
     const later = await this.#range(sha, this.#defaultHead);
-    const merges = await this.#describe(mergesBringing(sha, later).slice(0, pickedMax));
+    const merges = await this.#describe(findMergesContaining(sha, later).slice(0, pickedMax));
     const merged = merges.find((it) => it.pullRequest?.mergeCommit === it.sha)?.pullRequest;
     if (merged) return merged;
     const line = [sha];
@@ -72,23 +73,23 @@ export class CherryPicks {
   }
 
   /** The commits that a pull request's merge made, oldest first. */
-  async madeBy({ mergeCommit, headSha }: PullRequest): Promise<Original["commits"]> {
+  async listCommitsCreatedByMerge({ mergeCommit, headSha }: PullRequest): Promise<Original["commits"]> {
     const [merge] = await this.#describe([mergeCommit]);
     if (merge === undefined) return [];
     if (merge.parents.length > 1) return [merge.sha];
     const branch = await this.#range(merge.parents[0], headSha);
-    const made: string[] = [];
+    const created: string[] = [];
     // A squash makes one commit, and a rebase one for each of the branch. Gitea shows that only by their messages.
-    const isOfCarrier = ({ pullRequest, message }: FoundCommit) =>
+    const isFromPullRequest = ({ pullRequest, message }: FoundCommit) =>
       pullRequest
         ? pullRequest.mergeCommit === mergeCommit
-        : made.length < branch.length && branch.some((it) => it.message === message);
+        : created.length < branch.length && branch.some((it) => it.message === message);
     let commit: FoundCommit | undefined = merge;
-    while (commit !== undefined && isOfCarrier(commit) && made.length <= pickedMax) {
-      made.unshift(commit.sha);
+    while (commit !== undefined && isFromPullRequest(commit) && created.length <= pickedMax) {
+      created.unshift(commit.sha);
       [commit] = await this.#describe(commit.parents.length === 1 ? commit.parents : []);
     }
-    return made;
+    return created;
   }
 
   async #describe(shas: readonly string[]): Promise<readonly FoundCommit[]> {
@@ -108,7 +109,7 @@ export class CherryPicks {
 }
 
 /** The merge commits that have `sha` only through a merged branch. Each commit comes after its parents in `commits`. */
-function mergesBringing(sha: string, commits: readonly CommitNode[]): readonly string[] {
+function findMergesContaining(sha: string, commits: readonly CommitNode[]): readonly string[] {
   const containing = new Set([sha]);
   for (const it of commits) if (it.parents.some((parent) => containing.has(parent))) containing.add(it.sha);
   return commits

@@ -4,13 +4,13 @@ import { pino } from "pino";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../simulator/faces/github-api-under-test.ts";
 import { acmeShop as repository, neverAborted as signal } from "../../test/modules/github/destination-under-test.ts";
-import { pullRequestsIn } from "../core/git/landing.ts";
+import { listLandedPullRequests } from "../core/git/landing.ts";
 import { limits } from "../core/limits.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import type { GitHubClients } from "./github/clients.ts";
 import { NotInstalledError } from "./shared/not-installed-error.ts";
 import { GitReader } from "./git-reader.ts";
-import { silent } from "./github/new-octokit.ts";
+import { silentOctokitLog } from "./github/new-octokit.ts";
 import { onlyGitHub } from "../../test/modules/github/host-of.ts";
 
 let github: GitHubUnderTest;
@@ -30,7 +30,7 @@ const clientsOf = (octokit: Octokit): GitHubClients => ({
   botLogin: async () => "ada",
 });
 const hostWith = (octokit: Octokit, clock = new VirtualClock(github.world.now())) =>
-  new GitReader({ hostOf: onlyGitHub(async () => clientsOf(octokit)), clock, log });
+  new GitReader({ getHost: onlyGitHub(async () => clientsOf(octokit)), clock, log });
 const host = () => hostWith(github.octokit());
 const commit = async (name: string) => await github.shop.git.commit({ [name]: name }, { message: name });
 const queries = () => github.world.requests.map(({ path, query }) => `${path}${query}`);
@@ -131,7 +131,7 @@ describe("the relation between two commits", () => {
 
   test("an App that is not installed gives noRepository", async () => {
     const clients = { ...clientsOf(github.octokit()), forRepository: () => Promise.reject(new NotInstalledError("Install it")) };
-    const asked = new GitReader({ hostOf: onlyGitHub(async () => clients), clock: new VirtualClock(0) });
+    const asked = new GitReader({ getHost: onlyGitHub(async () => clients), clock: new VirtualClock(0) });
     const answer = await asked.relation({ repository, base: "a", head: "b" }, signal);
     expect(answer).toEqual({ kind: "noRepository", reason: "Install it" });
   });
@@ -153,8 +153,8 @@ describe("the head of a branch", () => {
     const asking = { owner: "acme", repo: "shop", ref: "heads/main", headers: { accept: "application/vnd.github.sha" } };
     const { etag = "" } = (await github.octokit().request(route, asking)).headers;
     const other = new Octokit({ request: { fetch: async () => new Response("f".repeat(40), { headers: { etag } }) } });
-    const hostOf = onlyGitHub(async (account) => clientsOf(account === null ? github.octokit() : other));
-    const asked = new GitReader({ hostOf, clock: new VirtualClock(0) });
+    const getHost = onlyGitHub(async (account) => clientsOf(account === null ? github.octokit() : other));
+    const asked = new GitReader({ getHost, clock: new VirtualClock(0) });
     const token = { namespace: "team-a", name: "git", key: "token" };
     const accounts = [{ apiUrl: "https://tenant.example.com/api/v3", credentials: { kind: "token", token } }] as const;
     expect(await asked.branchHead({ repository, branch: "main", accounts }, signal)).toMatchObject({ sha: "f".repeat(40) });
@@ -178,7 +178,7 @@ describe("the pull requests that came in with a range of commits", () => {
   const inRange = async (base: string, head: string, branch = "main") => {
     const answer = await host().pullRequests({ repository, base, head, branch }, signal);
     if (answer.kind !== "pullRequests") throw new Error(answer.kind);
-    return { ...answer, pullRequests: pullRequestsIn(answer.landings) };
+    return { ...answer, pullRequests: listLandedPullRequests(answer.landings) };
   };
 
   test("include merged, squashed and rebased ones, oldest first and once each, with the commits' parents", async () => {
@@ -221,7 +221,7 @@ describe("the pull requests that came in with a range of commits", () => {
       .post("/graphql", (body: { query: string }) => asked.push(body.query.split("object(").length - 1) > 0)
       .times(2)
       .reply(200, { data: { repository: { nameWithOwner: "acme/shop" } } });
-    const octokit = new Octokit({ log: silent });
+    const octokit = new Octokit({ log: silentOctokitLog });
     await hostWith(octokit).pullRequests({ repository, base: "a".repeat(40), head: "b".repeat(40), branch: "main" }, signal);
     expect(asked).toEqual([50, 10]);
     expect(nock.isDone()).toBe(true);
@@ -238,7 +238,7 @@ describe("the pull requests that came in with a range of commits", () => {
       .reply(200, () => ({ total_commits: 2_345, commits: [{ sha: head, parents: [], commit: { message: "" } }] }))
       .post("/graphql")
       .reply(200, { data: { repository: { nameWithOwner: "acme/shop" } } });
-    const octokit = new Octokit({ log: silent });
+    const octokit = new Octokit({ log: silentOctokitLog });
     expect(await hostWith(octokit).pullRequests({ repository, base, head, branch: "main" }, signal)).toMatchObject({
       landings: [],
     });
@@ -278,7 +278,7 @@ describe("the pull requests that came in with a range of commits", () => {
 
   test("are found on a GHES too, whose GraphQL is at /api/graphql", async () => {
     const { mergeCommitSha } = await merged("squash");
-    const octokit = new Octokit({ auth: "ada-token", baseUrl: `${github.url}/api/v3`, log: silent });
+    const octokit = new Octokit({ auth: "ada-token", baseUrl: `${github.url}/api/v3`, log: silentOctokitLog });
     const answer = await hostWith(octokit).pullRequests(
       { repository, base: "", head: mergeCommitSha ?? "", branch: "main" },
       signal,

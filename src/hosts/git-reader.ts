@@ -1,25 +1,25 @@
 import { hash } from "node:crypto";
 import type { Clock } from "../clock/clock.ts";
-import { followedBranch } from "../core/fleet/followed-branch.ts";
-import { forgetOldest } from "../core/git/forget-oldest.ts";
-import { repositoryKey } from "../core/git/parse-repository.ts";
+import { getTrackedRef } from "../core/fleet/tracked-ref.ts";
+import { evictOldest } from "../core/git/evict-oldest.ts";
+import { getRepositoryKey } from "../core/git/parse-repository.ts";
 import type { Repository } from "../core/git/relation.ts";
 import { limits } from "../core/limits.ts";
-import { explainFailure } from "../destinations/host-outcome.ts";
+import { explainHostFailure } from "../destinations/host-outcome.ts";
 import type { GitHost, HostFailure, HostGit } from "../ports/git-host.ts";
-import type { HostAnswer, Question, RepositoryHost } from "../ports/ports.ts";
+import type { HostQueryResult, HostQuery, RepositoryHost } from "../ports/ports.ts";
 import type { Log } from "../telemetry/log.ts";
 import { CherryPicks } from "./cherry-picks.ts";
-import type { HostOf } from "./connect-hosts.ts";
-import { landingsOf } from "./landings.ts";
-import { RememberedAnswers } from "./remembered-answers.ts";
-import { FailingParts } from "./failing-parts.ts";
+import type { HostResolver } from "./connect-hosts.ts";
+import { findLandings } from "./landings.ts";
+import { GitResponseCache } from "./response-cache.ts";
+import { FailureTracker } from "./failure-tracker.ts";
 import { RangeReader } from "./range-reader.ts";
 
 /** The failures that all kinds of answer share. */
-type Failed = HostAnswer<never>;
+type FailedResult = HostQueryResult<never>;
 
-interface Asker {
+interface QueryContext {
   readonly repository: Repository;
   readonly host: GitHost;
   readonly signal: AbortSignal;
@@ -27,57 +27,57 @@ interface Asker {
 
 /** Answers the core's questions about history from any host. Never throws: every failure is an answer. */
 export class GitReader implements RepositoryHost {
-  readonly #hostOf: HostOf;
+  readonly #getHost: HostResolver;
   readonly #clock: Clock;
   readonly #log: Log | null;
-  /** When each warning was logged, so that it repeats at most hourly. Bounded by `limits.installationsKnownMax`. */
+  /** When each warning was logged, so that it repeats at most hourly. Bounded by `limits.cachedInstallationsMax`. */
   readonly #warned = new Map<string, number>();
-  readonly #parts = new FailingParts(() => this.#clock.now());
-  readonly #answers = new RememberedAnswers(() => this.#clock.now());
+  readonly #failures = new FailureTracker(() => this.#clock.now());
+  readonly #cache = new GitResponseCache(() => this.#clock.now());
 
-  constructor({ hostOf, clock, log }: { hostOf: HostOf; clock: Clock; log?: Log }) {
-    this.#hostOf = hostOf;
+  constructor({ getHost, clock, log }: { getHost: HostResolver; clock: Clock; log?: Log }) {
+    this.#getHost = getHost;
     this.#clock = clock;
     this.#log = log ?? null;
   }
 
   async relation(
-    { base, head, ...question }: Question & { base: string; head: string },
+    { base, head, ...query }: HostQuery & { base: string; head: string },
     signal: AbortSignal,
-  ): Promise<HostAnswer<"relation">> {
-    return await this.#ask(question, signal, async (git) => ({ kind: "relation", ...(await git.relation(base, head)) }));
+  ): Promise<HostQueryResult<"relation">> {
+    return await this.#query(query, signal, async (git) => ({ kind: "relation", ...(await git.relation(base, head)) }));
   }
 
   async branchHead(
-    { branch, isRoutine = false, ...question }: Parameters<RepositoryHost["branchHead"]>[0],
+    { branch, isRoutine = false, ...query }: Parameters<RepositoryHost["branchHead"]>[0],
     signal: AbortSignal,
-  ): Promise<HostAnswer<"head">> {
-    const followed = followedBranch({ branch, revision: "" });
-    return await this.#ask(question, signal, async (git) => ({
+  ): Promise<HostQueryResult<"head">> {
+    const followed = getTrackedRef({ branch, revision: "" });
+    return await this.#query(query, signal, async (git) => ({
       kind: "head",
       sha: await git.branchHead(followed, { isRoutine }),
     }));
   }
 
   async pullRequests(
-    { base, head, branch, withOriginals = false, ...question }: Parameters<RepositoryHost["pullRequests"]>[0],
+    { base, head, branch, withOriginals = false, ...query }: Parameters<RepositoryHost["pullRequests"]>[0],
     signal: AbortSignal,
-  ): Promise<HostAnswer<"pullRequests">> {
-    return await this.#ask(question, signal, async (git, host, scope) => {
-      const failureOf = (error: unknown) => host.failureOf(error, this.#clock.now());
-      const isUnknownCommit = (error: unknown) => mayBeUnknownCommit(failureOf(error));
+  ): Promise<HostQueryResult<"pullRequests">> {
+    return await this.#query(query, signal, async (git, host, scope) => {
+      const classifyError = (error: unknown) => host.classifyError(error, this.#clock.now());
+      const isUnknownCommit = (error: unknown) => mayBeUnknownCommit(classifyError(error));
       const picks = withOriginals ? new CherryPicks(git, isUnknownCommit) : null;
-      const isHostUp = async () => (await this.#checkFailure({ repository: question.repository, host, signal })) === null;
+      const isHostUp = async () => (await this.#probeRepository({ repository: query.repository, host, signal })) === null;
       const key = `${scope} ${base} ${head}`;
       const reader = new RangeReader({
         git,
-        recall: this.#answers.of(scope),
+        cached: this.#cache.forScope(scope),
         base,
         isHostUp,
-        failureOf: (error) => (signal.aborted ? null : failureOf(error)),
-        keepsFailing: (part, forMs) => this.#parts.keepsFailing(`${key} ${part}`, forMs),
+        classifyError: (error) => (signal.aborted ? null : classifyError(error)),
+        keepsFailing: (part, forMs) => this.#failures.keepsFailing(`${key} ${part}`, forMs),
       });
-      const found = await landingsOf(reader, { base, head, branch, picks, filesOf: reader.filesOf });
+      const found = await findLandings(reader, { base, head, branch, picks, readFiles: reader.readFiles });
       // The part of a host that lists a new commit can be ahead of the part that describes it.
       if (found.commits.length > 0 && found.landings.length === 0) return { kind: "commitNotKnown" };
       return { kind: "pullRequests", ...found, ...(reader.isPartial && { isPartial: true }) };
@@ -85,47 +85,47 @@ export class GitReader implements RepositoryHost {
   }
 
   async pullRequest(
-    { number, ...question }: Question & { number: number },
+    { number, ...query }: HostQuery & { number: number },
     signal: AbortSignal,
-  ): Promise<HostAnswer<"pullRequest">> {
-    return await this.#ask(question, signal, async (git) => ({
+  ): Promise<HostQueryResult<"pullRequest">> {
+    return await this.#query(query, signal, async (git) => ({
       kind: "pullRequest",
       pullRequest: await git.mergedPullRequest(number),
     }));
   }
 
   async openPullRequests(
-    { branch, ...question }: Question & { branch: string },
+    { branch, ...query }: HostQuery & { branch: string },
     signal: AbortSignal,
-  ): Promise<HostAnswer<"openPullRequests">> {
-    return await this.#ask(question, signal, async (git) => ({
+  ): Promise<HostQueryResult<"openPullRequests">> {
+    return await this.#query(query, signal, async (git) => ({
       kind: "openPullRequests",
       pullRequests: await git.openPullRequests(branch),
     }));
   }
 
-  async commit({ commit, ...question }: Question & { commit: string }, signal: AbortSignal): Promise<HostAnswer<"commit">> {
-    return await this.#ask(question, signal, async (git) => {
+  async commit({ commit, ...query }: HostQuery & { commit: string }, signal: AbortSignal): Promise<HostQueryResult<"commit">> {
+    return await this.#query(query, signal, async (git) => {
       const found = await git.describe([{ sha: commit, parents: [] }], "");
       return found.length > 0 ? { kind: "commit" } : { kind: "commitNotKnown" };
     });
   }
 
   /** Tries the accounts that report on the repository, then Signalman's own, until one of them gets an answer. */
-  async #ask<const Answer>(
-    { repository, accounts = [] }: Question,
+  async #query<const Result>(
+    { repository, accounts = [] }: HostQuery,
     signal: AbortSignal,
-    ask: (git: HostGit, host: GitHost, scope: string) => Promise<Answer>,
-  ): Promise<Answer | Failed> {
-    let failed: Failed | null = null;
+    run: (git: HostGit, host: GitHost, scope: string) => Promise<Result>,
+  ): Promise<Result | FailedResult> {
+    let failed: FailedResult | null = null;
     for (const account of [...accounts, null]) {
-      const host = this.#hostOf(account);
+      const host = this.#getHost(account);
       try {
-        const scope = `${repositoryKey(repository)} ${hash("sha256", JSON.stringify(account))}`;
+        const scope = `${getRepositoryKey(repository)} ${hash("sha256", JSON.stringify(account))}`;
         const { git } = await host.open(repository, signal);
-        return await ask(git.remembering?.(this.#answers.of(scope)) ?? git, host, scope);
+        return await run(git.withCache?.(this.#cache.forScope(scope)) ?? git, host, scope);
       } catch (error) {
-        const next = await this.#failed({ repository, host, signal }, host.failureOf(error, this.#clock.now()));
+        const next = await this.#toFailedResult({ repository, host, signal }, host.classifyError(error, this.#clock.now()));
         if (next.kind === "commitNotKnown") return next;
         // An account may answer later: the question is not given up because another account cannot answer it at all.
         if (failed === null || next.kind === "unavailable") failed = next;
@@ -134,55 +134,55 @@ export class GitReader implements RepositoryHost {
     return failed ?? { kind: "noRepository", reason: "no account is available" };
   }
 
-  async #failed(asker: Asker, failure: HostFailure): Promise<Failed> {
-    const reason = explainFailure(failure);
-    const later = (retryAtMs = 0): Failed => ({ kind: "unavailable", retryAtMs, reason });
-    const denied: Failed = asker.host.expectsAccess ? later() : { kind: "noRepository", reason };
+  async #toFailedResult(context: QueryContext, failure: HostFailure): Promise<FailedResult> {
+    const reason = explainHostFailure(failure);
+    const retryLater = (retryAtMs = 0): FailedResult => ({ kind: "unavailable", retryAtMs, reason });
+    const denied: FailedResult = context.host.expectsAccess ? retryLater() : { kind: "noRepository", reason };
     switch (failure.kind) {
       case "noAccess":
-        if (failure.code === "SecretMissing") return later(this.#clock.now() + limits.parkedSecretMs);
+        if (failure.code === "SecretMissing") return retryLater(this.#clock.now() + limits.parkedSecretMs);
         return failure.code === "NotInstalled" ? { kind: "noRepository", reason } : denied;
       case "limited":
-        return later(failure.untilMs);
+        return retryLater(failure.untilMs);
       case "lost":
-        return failure.isUntrusted === true ? denied : later();
+        return failure.isUntrusted === true ? denied : retryLater();
       case "refused":
         break;
     }
     // The commit may appear soon, so wait for it. But 404 can also mean that the repository does not exist or is hidden from us.
-    if (mayBeUnknownCommit(failure) && (failure.status !== 404 || !(await this.#isMissing(asker))))
+    if (mayBeUnknownCommit(failure) && (failure.status !== 404 || !(await this.#isMissing(context))))
       return { kind: "commitNotKnown" };
-    this.#warn(asker, reason);
+    this.#warn(context, reason);
     // After a 401, wait for new credentials.
-    if (failure.status === 401) return later();
+    if (failure.status === 401) return retryLater();
     // A second request has confirmed the 404.
     if (failure.status === 404) return denied;
     return denied.kind === "noRepository" ? { ...denied, isForbidden: true } : denied;
   }
 
   /** True if the host says that there is no such repository; false if it is there, or the host does not say. */
-  async #isMissing(asker: Asker): Promise<boolean> {
-    const failure = await this.#checkFailure(asker);
+  async #isMissing(context: QueryContext): Promise<boolean> {
+    const failure = await this.#probeRepository(context);
     return failure?.kind === "refused" && failure.status === 404;
   }
 
   /** Asks for the repository itself. null if the host answers. */
-  async #checkFailure({ host, repository, signal }: Asker): Promise<HostFailure | null> {
+  async #probeRepository({ host, repository, signal }: QueryContext): Promise<HostFailure | null> {
     try {
       await (await host.open(repository, signal)).check();
       return null;
     } catch (error) {
-      return host.failureOf(error, this.#clock.now());
+      return host.classifyError(error, this.#clock.now());
     }
   }
 
-  #warn({ host, repository }: Asker, reason: string): void {
-    const key = `${repositoryKey(repository)} ${reason}`;
+  #warn({ host, repository }: QueryContext, reason: string): void {
+    const key = `${getRepositoryKey(repository)} ${reason}`;
     const now = this.#clock.now();
-    if (now - (this.#warned.get(key) ?? -Infinity) < limits.askAgainMs) return;
+    if (now - (this.#warned.get(key) ?? -Infinity) < limits.queryAgainMs) return;
     this.#warned.delete(key);
     this.#warned.set(key, now);
-    forgetOldest(this.#warned, limits.installationsKnownMax);
+    evictOldest(this.#warned, limits.cachedInstallationsMax);
     this.#log?.warn(
       { repository: `${repository.owner}/${repository.name}`, reason },
       `cannot read the commit history from ${host.title}`,

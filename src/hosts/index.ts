@@ -1,38 +1,45 @@
-import type { Outcome } from "../core/delivery/stream/outcome.ts";
+import type { SendOutcome } from "../core/delivery/stream/outcome.ts";
 import type { HostName } from "../core/destination/hosts.ts";
 import type { DestinationConfig } from "../core/destination/kinds.ts";
-import { commitStatus } from "../destinations/commit-status.ts";
+import { commitStatusDestination } from "../destinations/commit-status.ts";
 import type { Attempt, Destination, DestinationIo } from "../destinations/destination.ts";
-import { history } from "../destinations/history.ts";
-import { pullRequestComment } from "../destinations/pull-request-comment.ts";
-import { webhook } from "../destinations/webhook.ts";
-import { gitea } from "./gitea/gitea.ts";
-import { checkRun } from "./github/check-run.ts";
-import { deployment } from "./github/deployment.ts";
-import { repositoryDispatch } from "./github/repository-dispatch.ts";
-import { environment } from "./gitlab/environment.ts";
-import { gitlab } from "./gitlab/gitlab.ts";
-import type { Dialect } from "./shared/rest-host.ts";
+import { historyDestination } from "../destinations/history.ts";
+import { commentDestination } from "../destinations/pull-request-comment.ts";
+import { webhookDestination } from "../destinations/webhook.ts";
+import { giteaAdapter } from "./gitea/gitea.ts";
+import { checkRunDestination } from "./github/check-run.ts";
+import { deploymentDestination } from "./github/deployment.ts";
+import { dispatchDestination } from "./github/repository-dispatch.ts";
+import { environmentDestination } from "./gitlab/environment.ts";
+import { gitLabAdapter } from "./gitlab/gitlab.ts";
+import type { RestAdapter } from "./shared/rest-host.ts";
 
 /** The hosts that are reached by an address and a token (src/hosts/adding-a-host.md). */
-export const dialects: Readonly<Record<Exclude<HostName, "github">, Dialect>> = { gitea, gitlab };
+export const restAdapters: Readonly<Record<Exclude<HostName, "github">, RestAdapter>> = {
+  gitea: giteaAdapter,
+  gitlab: gitLabAdapter,
+};
 
 type Destinations = { readonly [Type in DestinationConfig["type"]]: Destination<Extract<DestinationConfig, { type: Type }>> };
 
 /** Every destination (src/destinations/adding-a-destination.md). The schema allows one from a host's folder only for that host. */
 export const destinations: Destinations = {
-  commitStatus,
-  checkRun,
-  pullRequestComment,
-  deployment,
-  environment,
-  repositoryDispatch,
-  webhook,
-  history,
+  commitStatus: commitStatusDestination,
+  checkRun: checkRunDestination,
+  pullRequestComment: commentDestination,
+  deployment: deploymentDestination,
+  environment: environmentDestination,
+  repositoryDispatch: dispatchDestination,
+  webhook: webhookDestination,
+  history: historyDestination,
 };
 
 /** Sends a message to the destination of its rule. */
-export async function applyTo(attempt: Omit<Attempt, "config">, io: DestinationIo, signal: AbortSignal): Promise<Outcome> {
+export async function sendToDestination(
+  attempt: Omit<Attempt, "config">,
+  io: DestinationIo,
+  signal: AbortSignal,
+): Promise<SendOutcome> {
   const { config } = attempt.rule;
   const destination = destinations[config.type] as Destination<DestinationConfig>;
   return await destination.apply({ ...attempt, config }, io, signal);

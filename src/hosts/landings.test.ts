@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { changedFileOf } from "../core/git/landing.ts";
-import { landingsOf } from "./landings.ts";
-import { type MergedRequest, withPullRequests } from "./shared/merged-request.ts";
+import { parseChangedFile } from "../core/git/landing.ts";
+import { findLandings } from "./landings.ts";
+import { type MergedRequest, assignPullRequests } from "./shared/merged-request.ts";
 
 type History = Readonly<Record<string, readonly string[]>>;
 
@@ -19,14 +19,14 @@ async function filesOf(history: History, layers: readonly MergedRequest[], named
     const requests = sha === "merge" ? layers.slice(0, named) : layers.filter((it) => it.pullRequest.headSha === sha);
     return { sha, parents, message: "", author: "", requests };
   });
-  const { landings } = await landingsOf(
-    { range: async () => commits, describe: async () => withPullRequests(commits, "main") },
+  const { landings } = await findLandings(
+    { range: async () => commits, describe: async () => assignPullRequests(commits, "main") },
     {
       base: "base",
       head: "merge",
       branch: "main",
       picks: null,
-      filesOf: async (shas) => shas.map((path) => [changedFileOf({ path, oldPath: path, patch: null })]),
+      readFiles: async (shas) => shas.map((path) => [parseChangedFile({ path, oldPath: path, patch: null })]),
     },
   );
   return landings.map((it) => `#${it.pullRequest?.number} at ${it.commit}: ${it.files?.map(({ path }) => path).join(" ")}`);

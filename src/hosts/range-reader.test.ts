@@ -6,8 +6,8 @@ import { onlyGitHub } from "../../test/modules/github/host-of.ts";
 import { landingsIn, pathsOf } from "../../test/support/samples/landings-text.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { GitReader } from "./git-reader.ts";
-import { forgetful } from "./shared/commit-by-commit.ts";
-import { RangeReader, type RangeSource } from "./range-reader.ts";
+import { noCache } from "./shared/commit-by-commit.ts";
+import { RangeReader, type RangeReaderOptions } from "./range-reader.ts";
 
 let github: GitHubUnderTest;
 let reader: GitReader;
@@ -24,7 +24,7 @@ afterEach(() => github.close());
 
 function readerWith(octokit: Octokit): GitReader {
   const clients = { forRepository: async () => octokit, botLogin: async () => "ada" };
-  return new GitReader({ hostOf: onlyGitHub(async () => clients), clock });
+  return new GitReader({ getHost: onlyGitHub(async () => clients), clock });
 }
 
 const diffOf = (index: number) => ({ path: `/repos/acme/shop/commits/${commits[index]}` });
@@ -81,7 +81,7 @@ test("of over 300 commits, the older ones are not asked for, and are unreadable"
   const shas = Array.from({ length: 302 }, (_, index) => String(index));
   const asked: string[] = [];
   const git = { diff: async (sha: string) => (asked.push(sha), []) };
-  const files = await new RangeReader({ git, recall: forgetful } as unknown as RangeSource).filesOf(shas);
+  const files = await new RangeReader({ git, cached: noCache } as unknown as RangeReaderOptions).readFiles(shas);
   expect(asked.toReversed()).toEqual(shas.slice(2));
   expect(files).toEqual([null, null, ...Array.from({ length: 300 }, () => [])]);
 });

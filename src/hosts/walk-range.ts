@@ -1,14 +1,14 @@
-import { parentsFirst } from "../core/git/parents-first.ts";
-import type { HostGit, ListedCommit, Recall } from "../ports/git-host.ts";
+import { sortParentsFirst } from "../core/git/parents-first.ts";
+import type { HostGit, ListedCommit, QueryCache } from "../ports/git-host.ts";
 
 /** Each commit costs two questions. */
-export const walkedMax = 200;
+export const walkedCommitsMax = 200;
 
 interface Source {
   readonly git: Pick<HostGit, "relation" | "describe">;
-  readonly recall: Recall;
+  readonly cached: QueryCache;
   /** False for an error that every further request would get too. */
-  readonly mayBeOfPart: (error: unknown) => boolean;
+  readonly mayBePartialFailure: (error: unknown) => boolean;
 }
 
 /**
@@ -17,38 +17,38 @@ interface Source {
  */
 export async function walkRange(
   { base, head }: { readonly base: string; readonly head: string },
-  { git, recall, mayBeOfPart }: Source,
+  { git, cached, mayBePartialFailure }: Source,
 ): Promise<readonly ListedCommit[] | null> {
   const found = new Map<string, ListedCommit>();
-  const sides: string[] = [];
+  const mergedHeads: string[] = [];
   let canCompare = true;
   const isInBase = async (sha: string) => {
     if (sha === base || !canCompare) return sha === base;
     try {
-      return await recall(`in ${base} ${sha}`, async () => (await git.relation(base, sha)).relation === "behind");
+      return await cached(`in ${base} ${sha}`, async () => (await git.relation(base, sha)).relation === "behind");
     } catch (error) {
-      if (!mayBeOfPart(error)) throw error;
+      if (!mayBePartialFailure(error)) throw error;
       return (canCompare = false);
     }
   };
   /** Returns the commit before the line; "" after a root. */
   const walk = async (start: string, { isSide }: { isSide: boolean }) => {
     let sha = start;
-    while (sha !== "" && found.size < walkedMax && !found.has(sha) && !(await isInBase(sha))) {
+    while (sha !== "" && found.size < walkedCommitsMax && !found.has(sha) && !(await isInBase(sha))) {
       if (isSide && !canCompare) break;
-      const commit = await recall(`listed ${sha}`, () => listed(git, sha));
+      const commit = await cached(`listed ${sha}`, () => fetchListedCommit(git, sha));
       found.set(sha, commit);
-      sides.push(...commit.parents.slice(1));
+      mergedHeads.push(...commit.parents.slice(1));
       sha = commit.parents[0] ?? "";
     }
     return sha;
   };
   if ((await walk(head, { isSide: false })) !== base && !canCompare) return null;
-  for (const side of sides) await walk(side, { isSide: true });
-  return parentsFirst([...found.values()].reverse());
+  for (const side of mergedHeads) await walk(side, { isSide: true });
+  return sortParentsFirst([...found.values()].reverse());
 }
 
-async function listed(git: Source["git"], sha: string): Promise<ListedCommit> {
+async function fetchListedCommit(git: Source["git"], sha: string): Promise<ListedCommit> {
   const [commit] = await git.describe([{ sha, parents: [] }], "");
   if (commit === undefined) throw new Error(`the git host cannot find commit ${sha}`);
   return { sha, parents: commit.parents, message: commit.message };

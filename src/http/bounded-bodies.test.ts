@@ -1,7 +1,7 @@
 import { PassThrough } from "node:stream";
 import type { IncomingMessage } from "node:http";
 import { describe, expect, test } from "vitest";
-import { BoundedBodies } from "./bounded-bodies.ts";
+import { BoundedBodyReader } from "./bounded-bodies.ts";
 
 /** A request whose body a test writes as it goes. */
 function sending(headers: Record<string, string> = {}): IncomingMessage & PassThrough {
@@ -13,7 +13,7 @@ const settle = async () => await new Promise((resolve) => setImmediate(resolve))
 
 describe("size limits for each body and for all bodies together", () => {
   test("a body of the limit is read, one byte more is refused as too large", async () => {
-    const bodies = new BoundedBodies({ bytesMax: 4, allBytesMax: 100 });
+    const bodies = new BoundedBodyReader({ bytesMax: 4, allBytesMax: 100 });
     const request = sending();
     request.end("four");
     expect(await bodies.read(request)).toEqual({ kind: "body", text: "four" });
@@ -25,12 +25,12 @@ describe("size limits for each body and for all bodies together", () => {
   });
 
   test("a Content-Length above the limit is refused before a byte is read", async () => {
-    const bodies = new BoundedBodies({ bytesMax: 4, allBytesMax: 100 });
+    const bodies = new BoundedBodyReader({ bytesMax: 4, allBytesMax: 100 });
     expect(await bodies.read(sending({ "content-length": "5" }))).toEqual({ kind: "refused", status: 413 });
   });
 
   test("a character that is split between two chunks stays intact", async () => {
-    const bodies = new BoundedBodies({ bytesMax: 10, allBytesMax: 100 });
+    const bodies = new BoundedBodyReader({ bytesMax: 10, allBytesMax: 100 });
     const request = sending();
     const [first, second] = [Buffer.from("ä").subarray(0, 1), Buffer.from("ä").subarray(1)];
     request.write(first);
@@ -39,7 +39,7 @@ describe("size limits for each body and for all bodies together", () => {
   });
 
   test("a body that exceeds the shared limit gets 503, and a finished body frees its share", async () => {
-    const bodies = new BoundedBodies({ bytesMax: 4, allBytesMax: 6 });
+    const bodies = new BoundedBodyReader({ bytesMax: 4, allBytesMax: 6 });
     const slow = sending();
     slow.write("1234");
     const waiting = bodies.read(slow);
@@ -55,7 +55,7 @@ describe("size limits for each body and for all bodies together", () => {
   });
 
   test("a client that disconnects frees its share of the limit", async () => {
-    const bodies = new BoundedBodies({ bytesMax: 4, allBytesMax: 4 });
+    const bodies = new BoundedBodyReader({ bytesMax: 4, allBytesMax: 4 });
     const gone = sending();
     gone.write("1234");
     const reading = bodies.read(gone);

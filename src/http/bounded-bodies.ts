@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 
-export interface BoundedBodiesOptions {
+export interface BodyLimits {
   /** The limit for one body. */
   readonly bytesMax: number;
   /** The limit for all bodies that are being read at once. */
@@ -8,7 +8,7 @@ export interface BoundedBodiesOptions {
 }
 
 /** "refused" has 413 if this body is too large, and 503 if all bodies together are. "gone": the sender disconnected. */
-export type ReadBody =
+export type ReadBodyResult =
   | { readonly kind: "body"; readonly text: string }
   | { readonly kind: "refused"; readonly status: 413 | 503 }
   | { readonly kind: "gone" };
@@ -17,16 +17,16 @@ export type ReadBody =
  * Reads request bodies, with a size limit for each and for all together. Any client that reaches the port can send a body, and it
  * can be authenticated only after the whole body is read. A Content-Length above the limit is refused before reading.
  */
-export class BoundedBodies {
-  readonly #options: BoundedBodiesOptions;
+export class BoundedBodyReader {
+  readonly #options: BodyLimits;
   #bytes = 0;
 
-  constructor(options: BoundedBodiesOptions) {
+  constructor(options: BodyLimits) {
     this.#options = options;
   }
 
   /** Resolves when the body is read or will not be; never rejects. */
-  async read(request: IncomingMessage): Promise<ReadBody> {
+  async read(request: IncomingMessage): Promise<ReadBodyResult> {
     const { bytesMax, allBytesMax } = this.#options;
     if (Number(request.headers["content-length"] ?? 0) > bytesMax) return { kind: "refused", status: 413 };
     const chunks: Buffer[] = [];

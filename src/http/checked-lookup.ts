@@ -1,13 +1,13 @@
 import { lookup as systemLookup } from "node:dns";
 import { type EgressGuard, EgressRefusedError } from "./egress.ts";
-import type { Resolve } from "./resolve.ts";
+import type { DnsResolver } from "./resolve.ts";
 import { shareLookups } from "./share-lookups.ts";
 
 /**
  * Resolves a name once, and refuses it if ANY of its addresses is refused. The caller connects to the returned addresses without
  * another lookup, which prevents DNS rebinding. On success there is at least one address.
  */
-export function checkedLookup(guard: EgressGuard, resolve: Resolve = systemLookups): Resolve {
+export function createCheckedLookup(guard: EgressGuard, resolve: DnsResolver = systemLookups): DnsResolver {
   return (hostname, callback) =>
     resolve(hostname, (error, addresses) => {
       if (error !== null) return callback(error, []);
@@ -15,7 +15,7 @@ export function checkedLookup(guard: EgressGuard, resolve: Resolve = systemLooku
         return callback(Object.assign(new Error(`no address for ${hostname}`), { code: "ENOTFOUND" }), []);
       }
       for (const { address } of addresses) {
-        const reason = guard.refusal(hostname, address);
+        const reason = guard.getBlockReason(hostname, address);
         if (reason !== null) return callback(new EgressRefusedError(hostname, reason), []);
       }
       callback(null, addresses);

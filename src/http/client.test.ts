@@ -5,7 +5,7 @@ import { type AddressInfo, createServer as createTcpServer, type Server as TcpSe
 import { afterEach, describe, expect, onTestFinished, test } from "vitest";
 import type { HttpRequest } from "./request.ts";
 import { createHttpClient, type HttpClient } from "./client.ts";
-import type { Resolve } from "./resolve.ts";
+import type { DnsResolver } from "./resolve.ts";
 import { EgressRefusedError, type EgressSettings } from "./egress.ts";
 import { HttpError } from "./http-error.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
@@ -18,7 +18,7 @@ afterEach(async () => {
   for (const close of closers.splice(0).reverse()) await close();
 });
 
-function client(egress: Partial<EgressSettings> = {}, resolve?: Resolve): HttpClient {
+function client(egress: Partial<EgressSettings> = {}, resolve?: DnsResolver): HttpClient {
   const made = createHttpClient({
     clock,
     egress: { strict: false, allow: ["127.0.0.0/8"], ...egress },
@@ -179,7 +179,7 @@ describe("without a response, the error says whether the request may have arrive
   });
 
   test("a name that does not resolve: nothing arrived", async () => {
-    const resolve: Resolve = (_, callback) => callback(Object.assign(new Error("no"), { code: "ENOTFOUND" }), []);
+    const resolve: DnsResolver = (_, callback) => callback(Object.assign(new Error("no"), { code: "ENOTFOUND" }), []);
     const error = await failure(client({}, resolve).request(post("http://nowhere.example/secret-path"), never));
     expect(error).toMatchObject({
       code: "ConnectFailed",
@@ -214,7 +214,7 @@ describe("without a response, the error says whether the request may have arrive
     });
     const held: (() => void)[] = [];
     let isHeld = true;
-    const resolve: Resolve = (_, callback) => {
+    const resolve: DnsResolver = (_, callback) => {
       const answer = () => callback(null, [{ address: "127.0.0.1", family: 4 }]);
       if (!isHeld) return answer();
       held.push(answer);
@@ -252,7 +252,7 @@ test("a request that is aborted right before it is written is not sent", async (
     response.end();
   });
   const controller = new AbortController();
-  const made = createHttpClient({ egress: { strict: false, allow: ["127.0.0.0/8"] }, onDeparture: () => controller.abort() });
+  const made = createHttpClient({ egress: { strict: false, allow: ["127.0.0.0/8"] }, beforeSend: () => controller.abort() });
   closers.push(() => made.close());
   expect(await failure(made.request(post(url), controller.signal))).toMatchObject({ code: "Aborted", mayHaveArrived: false });
   expect(await made.request(post(url), never)).toMatchObject({ status: 200 });

@@ -3,26 +3,26 @@ import type { Clock } from "../clock/clock.ts";
 import { steadyClock } from "../clock/steady-clock.ts";
 import { limits } from "../core/limits.ts";
 import type { HttpRequest, HttpResponse } from "./request.ts";
-import { ConnectionPools, type MakeConnector } from "./connection-pools.ts";
-import type { Resolve } from "./resolve.ts";
+import { ConnectionPools, type ConnectorFactory } from "./connection-pools.ts";
+import type { DnsResolver } from "./resolve.ts";
 import { createEgressGuard, type EgressGuard, type EgressSettings } from "./egress.ts";
-import { Exchange } from "./exchange.ts";
+import { HttpExchange } from "./exchange.ts";
 import { createGuardedConnector } from "./guarded-connector.ts";
-import { type Fetch, type FetchTrusting, fetchThrough, gitHubAnswerBytesMax } from "./guarded-fetch.ts";
+import { type Fetch, type GuardedFetchFactory, createAgentFetch, hostResponseBytesMax } from "./guarded-fetch.ts";
 import { HttpError } from "./http-error.ts";
 import { noProxies, type ProxySettings } from "./proxy-choice.ts";
 
 /** Look-up, TCP and TLS of one connection. */
-const connectMs = 5_000;
+const connectTimeoutMs = 5_000;
 
 export interface HttpClientOptions {
   readonly egress: EgressSettings;
   /** None by default. */
   readonly proxies?: ProxySettings;
   /** Called right before each request is written to its connection, also one to a proxy. If it throws, nothing is written. */
-  readonly onDeparture?: () => void;
+  readonly beforeSend?: () => void;
   /** For tests: how names become addresses; `dns.lookup` by default. */
-  readonly resolve?: Resolve;
+  readonly resolve?: DnsResolver;
   /** For tests: measures a request's `timeoutMs`. */
   readonly clock?: Clock;
 }
@@ -36,27 +36,27 @@ export interface HttpClient {
    * @throws EgressRefusedError if the guard refuses the address; HttpError if there is no response.
    */
   request(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
-  /** For a git host that a Notification names, with the same guard. An answer above `gitHubAnswerBytesMax` is an error. */
-  readonly fetchTrusting: FetchTrusting;
+  /** For a git host that a Notification names, with the same guard. An answer above `hostResponseBytesMax` is an error. */
+  readonly createGuardedFetch: GuardedFetchFactory;
   /** A `fetch` for the GitHub in the settings. It uses the proxies but no guard, because the administrator chose the address. */
-  readonly ownFetch: Fetch;
+  readonly unguardedFetch: Fetch;
   /** Closes every connection at once. */
   close(): Promise<void>;
 }
 
-const noGuard: EgressGuard = { refusal: () => null, trustsName: () => true };
+const noGuard: EgressGuard = { getBlockReason: () => null, trustsName: () => true };
 
 /** @throws RangeError for an entry of `egress.allow` that is neither an address, a CIDR nor a host suffix. */
 export function createHttpClient({
   egress,
   proxies = noProxies,
-  onDeparture = () => {},
+  beforeSend = () => {},
   resolve,
   clock = steadyClock,
 }: HttpClientOptions): HttpClient {
   const guard = createEgressGuard(egress);
-  const options = { timeoutMs: connectMs, proxies, onDeparture, ...(resolve !== undefined && { resolve }) };
-  const connector: MakeConnector = (tls) => createGuardedConnector(guard, { ...options, tls });
+  const options = { timeoutMs: connectTimeoutMs, proxies, beforeSend, ...(resolve !== undefined && { resolve }) };
+  const connector: ConnectorFactory = (tls) => createGuardedConnector(guard, { ...options, tls });
   const pools = new ConnectionPools(connector, {
     connections: limits.hostInFlightMax,
     // The timer of each exchange covers headers and body.
@@ -64,29 +64,29 @@ export function createHttpClient({
     bodyTimeout: 0,
   });
   const hostPools = new ConnectionPools(connector, {
-    connections: limits.ownerInFlightMax + limits.ownerQuestionsMax,
-    maxResponseSize: gitHubAnswerBytesMax,
+    connections: limits.ownerInFlightMax + limits.ownerQueriesMax,
+    maxResponseSize: hostResponseBytesMax,
   });
-  const own = new Agent({ connect: createGuardedConnector(noGuard, { ...options, tls: {} }), allowH2: false });
+  const unguardedAgent = new Agent({ connect: createGuardedConnector(noGuard, { ...options, tls: {} }), allowH2: false });
   return {
     async request(request, signal) {
       const { method, body, receiver, timeoutMs } = request;
       // A request without Accept-Encoding would allow the receiver every encoding.
       const headers = { "accept-encoding": "identity", ...request.headers };
       const { origin, pathname, search } = parseUrl(request.url, receiver);
-      const exchange = new Exchange(receiver, onDeparture);
+      const exchange = new HttpExchange(receiver, beforeSend);
       return exchange.run({ clock, timeoutMs, signal }, () => {
         const sent = { origin, path: pathname + search, method, headers, ...(body !== "" && { body }) };
-        pools.of(request.tls, request.owner).dispatch(sent, exchange);
+        pools.getAgent(request.tls, request.owner).dispatch(sent, exchange);
       });
     },
-    fetchTrusting: (ca) => async (input, init) => {
-      const dispatcher = hostPools.of(ca === null ? undefined : { ca, client: null });
-      return await fetchThrough(dispatcher, onDeparture)(input, { ...init, redirect: "manual" });
+    createGuardedFetch: (ca) => async (input, init) => {
+      const dispatcher = hostPools.getAgent(ca === null ? undefined : { ca, client: null });
+      return await createAgentFetch(dispatcher, beforeSend)(input, { ...init, redirect: "manual" });
     },
-    ownFetch: fetchThrough(own, onDeparture),
+    unguardedFetch: createAgentFetch(unguardedAgent, beforeSend),
     async close() {
-      await Promise.all([pools.close(), hostPools.close(), own.destroy()]);
+      await Promise.all([pools.close(), hostPools.close(), unguardedAgent.destroy()]);
     },
   };
 }
@@ -94,16 +94,18 @@ export function createHttpClient({
 /** Errors never quote the URL's path, because webhook paths are often secret. */
 function parseUrl(text: string, receiver: string): URL {
   const url = URL.parse(text);
-  if (url === null) throw invalid("The URL cannot be parsed. Allowed: https://host/path.");
+  if (url === null) throw createInvalidRequestError("The URL cannot be parsed. Allowed: https://host/path.");
   if (url.protocol !== "https:" && url.protocol !== "http:") {
-    throw invalid(`The URL's scheme is ${url.protocol.slice(0, 20)} Allowed: https: and http:.`);
+    throw createInvalidRequestError(`The URL's scheme is ${url.protocol.slice(0, 20)} Allowed: https: and http:.`);
   }
   if (url.username !== "" || url.password !== "") {
-    throw invalid(`The URL of ${receiver} contains credentials. Store them in a Secret and reference it in auth.basic.`);
+    throw createInvalidRequestError(
+      `The URL of ${receiver} contains credentials. Store them in a Secret and reference it in auth.basic.`,
+    );
   }
   return url;
 }
 
-function invalid(message: string): HttpError {
+function createInvalidRequestError(message: string): HttpError {
   return new HttpError("InvalidRequest", { message, mayHaveArrived: false });
 }

@@ -9,7 +9,7 @@ export const tlsIdentitiesMax = 64;
 const keepAliveMs = 4_000;
 
 /** Makes connections with these options of TLS. */
-export type MakeConnector = (tls: ConnectorOptions["tls"]) => buildConnector.connector;
+export type ConnectorFactory = (tls: ConnectorOptions["tls"]) => buildConnector.connector;
 
 /**
  * One connection pool for each TLS identity and tenant. Requests with different CAs or client certificates must never share a
@@ -17,25 +17,25 @@ export type MakeConnector = (tls: ConnectorOptions["tls"]) => buildConnector.con
  * Above `tlsIdentitiesMax` identities, the least recently used is evicted.
  */
 export class ConnectionPools {
-  readonly #connector: MakeConnector;
+  readonly #connector: ConnectorFactory;
   readonly #system: Agent;
   /** By identity, the least recently used first. At most `tlsIdentitiesMax`. */
   readonly #agents = new Map<string, Agent>();
-  readonly #leaving = new Set<Agent>();
+  readonly #closing = new Set<Agent>();
 
   readonly #options: Agent.Options;
 
-  constructor(connector: MakeConnector, options: Agent.Options) {
+  constructor(connector: ConnectorFactory, options: Agent.Options) {
     this.#connector = connector;
     this.#options = options;
     this.#system = this.#newAgent({});
   }
 
   /** @throws if TLS cannot use the identity. */
-  of(identity: TlsIdentity | undefined, owner = ""): Agent {
+  getAgent(identity: TlsIdentity | undefined, owner = ""): Agent {
     if (identity === undefined && owner === "") return this.#system;
-    const key = `${owner} ${identity === undefined ? "" : keyOf(identity)}`;
-    const agent = this.#agents.get(key) ?? this.#newAgent(identity === undefined ? {} : tlsOptions(identity));
+    const key = `${owner} ${identity === undefined ? "" : hashIdentity(identity)}`;
+    const agent = this.#agents.get(key) ?? this.#newAgent(identity === undefined ? {} : toTlsOptions(identity));
     this.#agents.delete(key);
     this.#agents.set(key, agent);
     const [oldest] = this.#agents;
@@ -45,7 +45,7 @@ export class ConnectionPools {
 
   /** Closes every connection at once. */
   async close(): Promise<void> {
-    const agents = [this.#system, ...this.#agents.values(), ...this.#leaving];
+    const agents = [this.#system, ...this.#agents.values(), ...this.#closing];
     await Promise.all(agents.map((it) => it.destroy()));
   }
 
@@ -63,17 +63,17 @@ export class ConnectionPools {
   /** Requests that have begun are finished. */
   #retire(key: string, agent: Agent): void {
     this.#agents.delete(key);
-    this.#leaving.add(agent);
-    const gone = () => this.#leaving.delete(agent);
-    void agent.close().then(gone, gone);
+    this.#closing.add(agent);
+    const onClosed = () => this.#closing.delete(agent);
+    void agent.close().then(onClosed, onClosed);
   }
 }
 
-function tlsOptions({ ca, client }: TlsIdentity): ConnectorOptions["tls"] {
+function toTlsOptions({ ca, client }: TlsIdentity): ConnectorOptions["tls"] {
   return { ...(ca !== null && { ca }), ...(client !== null && { cert: client.certificate, key: client.key }) };
 }
 
 /** A hash, because the keys of a map are more visible in heap dumps than its values. */
-function keyOf(identity: TlsIdentity): string {
+function hashIdentity(identity: TlsIdentity): string {
   return hash("sha256", JSON.stringify([identity.ca, identity.client?.certificate, identity.client?.key]));
 }

@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import zlib, { brotliCompressSync, deflateSync, gzipSync, zstdCompressSync } from "node:zlib";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { gitHubFailure } from "../hosts/github/failure.ts";
+import { classifyGitHubError } from "../hosts/github/failure.ts";
 import { newOctokit } from "../hosts/github/new-octokit.ts";
 import { createHttpClient, type HttpClient } from "./client.ts";
 
@@ -30,8 +30,8 @@ async function answering(encoding: string | string[], body: Buffer | string, sta
 }
 
 describe.each([
-  ["the git host of the settings", (http: HttpClient) => http.ownFetch],
-  ["a git host that a Notification names", (http: HttpClient) => http.fetchTrusting(null)],
+  ["the git host of the settings", (http: HttpClient) => http.unguardedFetch],
+  ["a git host that a Notification names", (http: HttpClient) => http.createGuardedFetch(null)],
 ])("%s", (_, fetchOf) => {
   test.each<[string | string[], Buffer | string]>([
     ["gzip", gzipSync(text)],
@@ -84,10 +84,10 @@ describe.each([
 
 test("a write to GitHub whose answer is refused may have arrived, and its reason has the remedy", async () => {
   const { http, url } = await answering("br", brotliCompressSync(text), 201);
-  const octokit = await newOctokit({ baseUrl: url, fetch: http.ownFetch });
+  const octokit = await newOctokit({ baseUrl: url, fetch: http.unguardedFetch });
   const error = await octokit.request("POST /repos/acme/shop/issues/1/comments").catch((reason: unknown) => reason);
   const reason = expect.stringMatching(/returned 201 with "br".*honor Accept-Encoding$/) as string;
-  expect(gitHubFailure(error, 0)).toMatchObject({ kind: "lost", mayHaveArrived: true, reason });
+  expect(classifyGitHubError(error, 0)).toMatchObject({ kind: "lost", mayHaveArrived: true, reason });
 });
 
 describe("a webhook's receiver", () => {
@@ -99,8 +99,8 @@ describe("a webhook's receiver", () => {
     ["gzip", gzipSync(text)],
   ])("is offered no encoding, and its answer in %s keeps its status without a body", async (encoding, body) => {
     const { http, url, offers } = await answering(encoding, body, 202);
-    const unreadable = `the chat returned 202 with "${encoding}" as its Content-Encoding. Allowed: no encoding. ${remedy}`;
-    expect(await post(http, url)).toMatchObject({ status: 202, body: "", unreadable });
+    const unreadableReason = `the chat returned 202 with "${encoding}" as its Content-Encoding. Allowed: no encoding. ${remedy}`;
+    expect(await post(http, url)).toMatchObject({ status: 202, body: "", unreadableReason });
     expect(offers).toEqual(["identity"]);
   });
 

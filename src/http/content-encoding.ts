@@ -1,5 +1,5 @@
 /** The values that Signalman sends as `Accept-Encoding`. "identity" asks for an answer that is not compressed. */
-export type Offered = "gzip" | "identity";
+export type AcceptedEncoding = "gzip" | "identity";
 
 /** An answer in an encoding that was not offered. Its body has reached no decoder. */
 export class ContentEncodingError extends Error {
@@ -8,14 +8,14 @@ export class ContentEncodingError extends Error {
 
 type Header = string | readonly string[] | undefined;
 
-interface AnswerHead {
+interface ResponseHead {
   readonly status: number;
   /** Their names are in lower case. */
   readonly headers: Readonly<Record<string, Header>>;
 }
 
 /** The encodings of an answer's body, in the order in which they were applied and in their usual spelling (RFC 9110 §8.4.1). */
-export function encodingsOf({ status, headers }: AnswerHead): readonly string[] {
+export function parseContentEncodings({ status, headers }: ResponseHead): readonly string[] {
   // An answer without a body may still name the encoding that its body would have.
   if ([204, 205, 304].includes(status) || headers["content-length"] === "0") return [];
   const names = [headers["content-encoding"] ?? []].flat().flatMap((it) => it.toLowerCase().split(","));
@@ -29,12 +29,15 @@ export function encodingsOf({ status, headers }: AnswerHead): readonly string[] 
  * Why an answer's body must not be read; null if it may be. A Notification can name any server, so a server must not choose which
  * of Node's decoders runs. Two layers of gzip are refused too, because each multiplies the size.
  */
-export function encodingRefusal(answer: AnswerHead, { sender, offered }: { sender: string; offered: Offered }): string | null {
-  const encodings = encodingsOf(answer);
+export function checkContentEncoding(
+  response: ResponseHead,
+  { sender, offered }: { sender: string; offered: AcceptedEncoding },
+): string | null {
+  const encodings = parseContentEncodings(response);
   if (encodings.length === 0 || (encodings.length === 1 && encodings[0] === offered)) return null;
   const list = encodings.join(", ");
   // The header is untrusted, so it is quoted only if it looks like a short list of encodings.
   const found = list.length <= 40 && encodings.every((it) => /^[a-z\d-]{1,12}$/.test(it)) ? `"${list}"` : "an unknown value";
   const allowed = offered === "gzip" ? "gzip or no encoding" : "no encoding";
-  return `${sender} returned ${answer.status} with ${found} as its Content-Encoding. Allowed: ${allowed}. Configure the server, or the proxy in front of it, to honor Accept-Encoding`;
+  return `${sender} returned ${response.status} with ${found} as its Content-Encoding. Allowed: ${allowed}. Configure the server, or the proxy in front of it, to honor Accept-Encoding`;
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { createEgressGuard, type EgressSettings } from "./egress.ts";
 
 function refused(address: string, settings: Partial<EgressSettings> = {}, host = address): boolean {
-  return createEgressGuard({ strict: false, allow: [], ...settings }).refusal(host, address) !== null;
+  return createEgressGuard({ strict: false, allow: [], ...settings }).getBlockReason(host, address) !== null;
 }
 
 describe("refused always: link-local, metadata, loopback, unspecified", () => {
@@ -100,10 +100,10 @@ describe("--allow-egress", () => {
 
 test("a refusal says what the address is and the remedy", () => {
   const guard = createEgressGuard({ strict: true, allow: [] });
-  expect(guard.refusal("x", "169.254.169.254")).toBe(
+  expect(guard.getBlockReason("x", "169.254.169.254")).toBe(
     "169.254.169.254 is a link-local address. Only an administrator can allow it: --allow-egress 169.254.169.254.",
   );
-  expect(guard.refusal("x", "10.0.0.1")).toBe(
+  expect(guard.getBlockReason("x", "10.0.0.1")).toBe(
     "10.0.0.1 is a private address, and --strict-egress is set. Only an administrator can allow it: --allow-egress 10.0.0.1.",
   );
 });

@@ -29,7 +29,7 @@ export class EgressRefusedError extends Error {
 /** A guard for one setting. */
 export interface EgressGuard {
   /** Why an address is refused, or null. `host` is the name that was asked for, or the address itself. */
-  refusal(host: string, address: string): string | null;
+  getBlockReason(host: string, address: string): string | null;
   /** True if the administrator allows the name itself (a host suffix of `--allow-egress`), so that a proxy may look it up. */
   trustsName(host: string): boolean;
 }
@@ -54,7 +54,7 @@ const privateRanges = new Set(["private", "uniqueLocal", "carrierGradeNat", "ben
 
 /** Returns a valid `allow` entry unchanged. Otherwise throws an Error whose message completes "--allow-egress "x" …". */
 export function parseAllowedEgress(entry: string): string {
-  if (parseCidr(entry) === null && suffixOf(entry) === null) throw new Error(notAllowable);
+  if (parseCidr(entry) === null && tryParseSuffix(entry) === null) throw new Error(invalidEntryText);
   return entry;
 }
 
@@ -72,23 +72,23 @@ export function createEgressGuard(settings: EgressSettings): EgressGuard {
     return suffixes.some((it) => host === it || host.endsWith(`.${it}`));
   };
 
-  function refusal(host: string, address: string): string | null {
+  function getBlockReason(host: string, address: string): string | null {
     if (!ipaddr.isValid(address)) return `"${address}" is not an IP address`;
     const parsed = ipaddr.parse(address);
-    const inner = embeddedAddress(parsed);
+    const inner = extractEmbeddedAddress(parsed);
     if (cidrs.some((cidr) => matches(inner, cidr) || matches(parsed, cidr))) return null;
-    const range = rangeOf(inner);
+    const range = getAddressRange(inner);
     if (publicRanges.has(range)) return null;
     const remedy = `${settings.isInteractive === true ? "Add" : "Only an administrator can allow it:"} --allow-egress ${address}.`;
-    if (!privateRanges.has(range)) return `${address} is ${inArticle(range)} address. ${remedy}`;
+    if (!privateRanges.has(range)) return `${address} is ${describeRange(range)} address. ${remedy}`;
     return !settings.strict || trustsName(host)
       ? null
-      : `${address} is ${inArticle(range)} address, and --strict-egress is set. ${remedy}`;
+      : `${address} is ${describeRange(range)} address, and --strict-egress is set. ${remedy}`;
   }
-  return { refusal, trustsName };
+  return { getBlockReason, trustsName };
 }
 
-function rangeOf(address: ipaddr.IPv4 | ipaddr.IPv6): string {
+function getAddressRange(address: ipaddr.IPv4 | ipaddr.IPv6): string {
   if (metadataAddresses.has(address.toString())) return "metadata";
   return address.kind() === "ipv6" && address.match(localNat64, 48) ? "localNat64" : address.range();
 }
@@ -96,7 +96,7 @@ function rangeOf(address: ipaddr.IPv4 | ipaddr.IPv6): string {
 /**
  * The IPv4 address that an IPv6 one stands for (IPv4-mapped, -compatible and -translated, NAT64, 6to4), or the address itself.
  */
-function embeddedAddress(address: ipaddr.IPv4 | ipaddr.IPv6): ipaddr.IPv4 | ipaddr.IPv6 {
+function extractEmbeddedAddress(address: ipaddr.IPv4 | ipaddr.IPv6): ipaddr.IPv4 | ipaddr.IPv6 {
   if (address.kind() === "ipv4") return address;
   const bytes = address.toByteArray();
   const isZero = (from: number, to: number) => bytes.slice(from, to).every((byte) => byte === 0);
@@ -120,22 +120,22 @@ function parseCidr(entry: string): Cidr | null {
   return [address, address.kind() === "ipv4" ? 32 : 128];
 }
 
-const notAllowable =
+const invalidEntryText =
   'is not a CIDR, an IP address or a host suffix. Allowed: "10.0.0.0/8", "fd00::/8", "192.0.2.7", "corp.example.com".';
 
 function parseSuffix(entry: string): string {
-  const suffix = suffixOf(entry);
-  if (suffix === null) throw new RangeError(`"${entry}" ${notAllowable}`);
+  const suffix = tryParseSuffix(entry);
+  if (suffix === null) throw new RangeError(`"${entry}" ${invalidEntryText}`);
   return suffix;
 }
 
-function suffixOf(entry: string): string | null {
+function tryParseSuffix(entry: string): string | null {
   const suffix = entry.toLowerCase().replace(/^\*?\./, "");
   return /^[a-z0-9_]([a-z0-9_.-]*[a-z0-9_])?$/.test(suffix) && !/^[0-9.]+$/.test(suffix) ? suffix : null;
 }
 
-function inArticle(range: string): string {
-  const words: Record<string, string> = {
+function describeRange(range: string): string {
+  const descriptions: Record<string, string> = {
     linkLocal: "a link-local",
     unspecified: "an unspecified",
     metadata: "a cloud metadata",
@@ -145,5 +145,5 @@ function inArticle(range: string): string {
     localNat64: "a NAT64",
     teredo: "a Teredo",
   };
-  return words[range] ?? `a ${range}`;
+  return descriptions[range] ?? `a ${range}`;
 }

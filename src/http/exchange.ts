@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from "node:http";
 import type { Dispatcher } from "undici";
 import type { HttpResponse } from "./request.ts";
-import { encodingRefusal } from "./content-encoding.ts";
+import { checkContentEncoding } from "./content-encoding.ts";
 import { EgressRefusedError } from "./egress.ts";
 import { HttpError, type HttpErrorCode } from "./http-error.ts";
 import { ProxyError } from "./proxy-tunnel.ts";
@@ -16,9 +16,9 @@ type Controller = Dispatcher.DispatchController;
  * Handles undici's events for one request and its response. The request counts as possibly sent from `onRequestStart` on, which
  * undici calls just before it writes to an open connection.
  */
-export class Exchange implements Dispatcher.DispatchHandler {
+export class HttpExchange implements Dispatcher.DispatchHandler {
   readonly #receiver: string;
-  readonly #onDeparture: () => void;
+  readonly #beforeSend: () => void;
   readonly #done = Promise.withResolvers<HttpResponse>();
   readonly #chunks: Buffer[] = [];
   #bytes = 0;
@@ -27,10 +27,10 @@ export class Exchange implements Dispatcher.DispatchHandler {
   #controller: Controller | null = null;
   #isSettled = false;
 
-  /** `receiver` is the name used in error messages. `onDeparture` is called before the first byte is sent. */
-  constructor(receiver: string, onDeparture: () => void) {
+  /** `receiver` is the name used in error messages. `beforeSend` is called before the first byte is sent. */
+  constructor(receiver: string, beforeSend: () => void) {
     this.#receiver = receiver;
-    this.#onDeparture = onDeparture;
+    this.#beforeSend = beforeSend;
   }
 
   /** Starts the exchange by `dispatch`, and ends it at the latest after `timeoutMs` or when `signal` says so. */
@@ -53,7 +53,7 @@ export class Exchange implements Dispatcher.DispatchHandler {
   }
 
   onRequestStart(controller: Controller): void {
-    this.#onDeparture();
+    this.#beforeSend();
     // If the request was aborted while connecting, write nothing.
     if (this.#isSettled) controller.abort(new Error("request canceled"));
     else this.#controller = controller;
@@ -71,30 +71,30 @@ export class Exchange implements Dispatcher.DispatchHandler {
     this.#chunks.push(chunk.subarray(0, responseBytesMax - this.#bytes));
     this.#bytes += chunk.length;
     if (this.#bytes < responseBytesMax) return;
-    this.#answer();
+    this.#resolveResponse();
     controller.abort(new Error("response size limit reached"));
   }
 
   onResponseEnd(): void {
-    this.#answer();
+    this.#resolveResponse();
   }
 
   onResponseError(_controller: Controller, error: Error): void {
     this.#fail(error);
   }
 
-  #answer(broken: Pick<HttpResponse, "isBrokenOff"> = {}): void {
+  #resolveResponse(broken: Pick<HttpResponse, "isIncomplete"> = {}): void {
     this.#isSettled = true;
     const head = { status: this.#status, headers: this.#headers };
     // The status counts even if the body is refused, because the receiver has acted on the request.
-    const unreadable = encodingRefusal(head, { sender: this.#receiver, offered: "identity" });
-    if (unreadable !== null) return this.#done.resolve({ ...head, body: "", unreadable });
+    const unreadableReason = checkContentEncoding(head, { sender: this.#receiver, offered: "identity" });
+    if (unreadableReason !== null) return this.#done.resolve({ ...head, body: "", unreadableReason });
     this.#done.resolve({ ...head, body: Buffer.concat(this.#chunks).toString("utf8"), ...broken });
   }
 
   /** Once the status has arrived, it counts as the response, even if the body is incomplete. */
   #fail(error: unknown): void {
-    if (this.#status > 0) this.#answer({ isBrokenOff: true });
+    if (this.#status > 0) this.#resolveResponse({ isIncomplete: true });
     this.#isSettled = true;
     this.#done.reject(error);
   }
@@ -108,14 +108,14 @@ export class Exchange implements Dispatcher.DispatchHandler {
   #explain(error: unknown): Error {
     if (error instanceof HttpError) return error;
     if (error instanceof EgressRefusedError) return new EgressRefusedError(this.#receiver, error.reason);
-    const code = codeOf(error);
+    const code = getErrorCode(error);
     const mayHaveArrived = this.#controller !== null;
     if (code === "UND_ERR_INVALID_ARG") {
       // undici's own text could quote a header's value.
       const message = `the request to ${this.#receiver} is not valid HTTP: check its headers and method`;
       return new HttpError("InvalidRequest", { message, mayHaveArrived: false });
     }
-    const what = mayHaveArrived ? lostText(error, this.#receiver) : connectText(error, this.#receiver);
+    const what = mayHaveArrived ? describeLostConnection(error, this.#receiver) : describeConnectError(error, this.#receiver);
     return new HttpError(mayHaveArrived ? "ConnectionLost" : "ConnectFailed", {
       message: code === "" ? what : `${what} (${code})`,
       mayHaveArrived,
@@ -124,19 +124,19 @@ export class Exchange implements Dispatcher.DispatchHandler {
   }
 }
 
-function codeOf(error: unknown): string {
+function getErrorCode(error: unknown): string {
   const code = (error as { code?: unknown } | null)?.code;
   return typeof code === "string" ? code : "";
 }
 
-function lostText(error: unknown, receiver: string): string {
-  const isAnswer = error instanceof Error && error.name === "HTTPParserError";
-  return isAnswer ? `${receiver} sent a response that is not valid HTTP` : `lost the connection to ${receiver}`;
+function describeLostConnection(error: unknown, receiver: string): string {
+  const isInvalidResponse = error instanceof Error && error.name === "HTTPParserError";
+  return isInvalidResponse ? `${receiver} sent a response that is not valid HTTP` : `lost the connection to ${receiver}`;
 }
 
-function connectText(error: unknown, host: string): string {
+function describeConnectError(error: unknown, host: string): string {
   if (error instanceof ProxyError) return `failed to connect to ${host}: ${error.message}`;
-  const code = codeOf(error);
+  const code = getErrorCode(error);
   switch (code) {
     case "ECONNREFUSED":
       return `${host} refused the connection`;

@@ -7,7 +7,7 @@ import { startWebhookReceiver } from "../../simulator/faces/webhook-receiver.ts"
 import { type Authority, createAuthority } from "../../simulator/world/certificates.ts";
 import { createReceiverWorld, type ReceiverWorld } from "../../simulator/world/receiver.ts";
 import type { HttpRequest, HttpResponse } from "./request.ts";
-import type { Resolve } from "./resolve.ts";
+import type { DnsResolver } from "./resolve.ts";
 import { createHttpClient, type HttpClientOptions } from "./client.ts";
 import { EgressRefusedError } from "./egress.ts";
 import { HttpError } from "./http-error.ts";
@@ -53,7 +53,7 @@ async function receiver(tls?: { certificate: string; key: string }): Promise<{ w
   return { world, port: new URL(face.url).port };
 }
 
-const toLoopback: Resolve = (_, callback) => callback(null, [{ address: "127.0.0.1", family: 4 }]);
+const toLoopback: DnsResolver = (_, callback) => callback(null, [{ address: "127.0.0.1", family: 4 }]);
 const nothingAllowed = { egress: { strict: false, allow: [] } };
 
 // All addresses here are local, so that a broken guard reaches no other machine. egress.test.ts has the others.
@@ -88,7 +88,7 @@ describe("the egress guard checks each connection", () => {
   });
 
   test("a name is refused if any of its addresses is refused", async () => {
-    const resolve: Resolve = (_, callback) =>
+    const resolve: DnsResolver = (_, callback) =>
       callback(null, [
         { address: "127.0.0.1", family: 4 },
         { address: "::1", family: 6 },
@@ -102,7 +102,7 @@ describe("the egress guard checks each connection", () => {
   test("the connection uses the checked address, so DNS rebinding has no effect", async () => {
     const { port, world } = await receiver();
     let lookups = 0;
-    const resolve: Resolve = (_, callback) => {
+    const resolve: DnsResolver = (_, callback) => {
       lookups += 1;
       callback(null, [{ address: lookups === 1 ? "127.0.0.1" : "127.0.0.2", family: 4 }]);
     };
@@ -113,7 +113,7 @@ describe("the egress guard checks each connection", () => {
   test("a name that changes between two requests is refused at the second one", async () => {
     const { port } = await receiver();
     let address = "127.0.0.1";
-    const resolve: Resolve = (_, callback) => callback(null, [{ address, family: 4 }]);
+    const resolve: DnsResolver = (_, callback) => callback(null, [{ address, family: 4 }]);
     expect(await post(`http://rebind.example:${port}`, { resolve })).toMatchObject({ status: 204 });
     address = "127.0.0.2";
     expect(await failure(post(`http://rebind.example:${port}`, { resolve }))).toBeInstanceOf(EgressRefusedError);
@@ -179,7 +179,7 @@ describe("the egress guard also applies through a proxy (src/http/why-a-proxy-is
 
   test("a name that resolves to a forbidden address is refused without contacting the proxy", async () => {
     const proxy = await startProxy();
-    const resolve: Resolve = (_, callback) => callback(null, [{ address: "127.0.0.2", family: 4 }]);
+    const resolve: DnsResolver = (_, callback) => callback(null, [{ address: "127.0.0.2", family: 4 }]);
     expect(await failure(post("https://meta.example", { proxies: proxy.settings, resolve }))).toBeInstanceOf(EgressRefusedError);
     expect(proxy.asked).toEqual([]);
   });
@@ -187,7 +187,7 @@ describe("the egress guard also applies through a proxy (src/http/why-a-proxy-is
   test("an explicitly allowed name is resolved by the proxy, because local DNS may not know it", async () => {
     const { port, world } = await receiver();
     const proxy = await startProxy();
-    const unknown: Resolve = (_, callback) => callback(Object.assign(new Error("no"), { code: "ENOTFOUND" }), []);
+    const unknown: DnsResolver = (_, callback) => callback(Object.assign(new Error("no"), { code: "ENOTFOUND" }), []);
     const options = { proxies: proxy.settings, resolve: unknown };
     expect(await failure(post(`http://hooks.corp.example:${port}`, options))).toMatchObject({
       code: "ConnectFailed",

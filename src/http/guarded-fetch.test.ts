@@ -1,7 +1,7 @@
 import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterEach, expect, test } from "vitest";
-import { gitHubAnswerBytesMax } from "./guarded-fetch.ts";
+import { hostResponseBytesMax } from "./guarded-fetch.ts";
 import { createHttpClient } from "./client.ts";
 import { EgressRefusedError } from "./egress.ts";
 
@@ -19,7 +19,7 @@ async function fetched(listener: RequestListener, allow: readonly string[] = ["1
   closers.push(async () => server.close().closeAllConnections());
   const http = createHttpClient({ egress: { strict: false, allow } });
   closers.push(() => http.close());
-  return await http.fetchTrusting(null)(`http://127.0.0.1:${(server.address() as AddressInfo).port}/repos/acme/shop`);
+  return await http.createGuardedFetch(null)(`http://127.0.0.1:${(server.address() as AddressInfo).port}/repos/acme/shop`);
 }
 
 test("returns a response like the global fetch", async () => {
@@ -49,5 +49,5 @@ test("an endless response is an error, so a user's host cannot exhaust the memor
     more();
   });
   await expect(answer.text()).rejects.toThrow();
-  expect(gitHubAnswerBytesMax).toBeLessThanOrEqual(16 * 2 ** 20);
+  expect(hostResponseBytesMax).toBeLessThanOrEqual(16 * 2 ** 20);
 });

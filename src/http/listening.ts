@@ -2,14 +2,14 @@ import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
 
 /** A request to our own servers: GitHub itself gives up after 10 s (30 s on a GHES). */
-const requestInMs = 30_000;
+const requestTimeoutMs = 30_000;
 /** Connections that are still open after this are cut at shutdown. */
 const serverCloseMs = 2_000;
 
 /** Listens on `host`, or on all addresses if it is "". Rejects if the port cannot be bound. Slow requests time out. */
 export async function listen(server: Server, { host, port }: { host: string; port: number }): Promise<Server> {
-  server.requestTimeout = requestInMs;
-  server.headersTimeout = requestInMs;
+  server.requestTimeout = requestTimeoutMs;
+  server.headersTimeout = requestTimeoutMs;
   // During shutdown, close each connection as soon as its last response is sent.
   server.on("request", (_, response) => {
     response.once("close", () => server.listening || setImmediate(() => server.closeIdleConnections()));
@@ -26,18 +26,18 @@ export async function listen(server: Server, { host, port }: { host: string; por
 }
 
 /** The server's URL for clients on this machine, such as "http://127.0.0.1:3000". */
-export function urlOf(server: Server): string {
+export function getServerUrl(server: Server): string {
   const { address, port, family } = server.address() as AddressInfo;
   const reachable = address === "0.0.0.0" || address === "::" ? "127.0.0.1" : address;
   return `http://${family === "IPv6" && reachable.includes(":") ? `[${reachable}]` : reachable}:${port}`;
 }
 
 /** Stops accepting connections, gives requests time to finish, then closes the remaining connections. */
-export async function closed(server: Server): Promise<void> {
-  const cut = setTimeout(() => server.closeAllConnections(), serverCloseMs);
+export async function closeServer(server: Server): Promise<void> {
+  const timer = setTimeout(() => server.closeAllConnections(), serverCloseMs);
   await new Promise<void>((resolve) => {
     server.close(() => resolve());
     server.closeIdleConnections();
   });
-  clearTimeout(cut);
+  clearTimeout(timer);
 }

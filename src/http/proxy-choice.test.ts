@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parseNoProxy, proxyFor } from "./proxy-choice.ts";
+import { parseNoProxy, selectProxy } from "./proxy-choice.ts";
 
 const proxies = { https: "http://secure.example:3128", http: "http://plain.example:3128" };
 
@@ -10,13 +10,13 @@ function chosen(url: string, noProxy = ""): string | null {
     hostname: hostname.replace(/^\[(.*)\]$/, "$1"),
     port: port || (protocol === "https:" ? "443" : "80"),
   };
-  return proxyFor({ ...proxies, except: parseNoProxy(noProxy) }, target)?.host ?? null;
+  return selectProxy({ ...proxies, except: parseNoProxy(noProxy) }, target)?.host ?? null;
 }
 
 test("HTTPS_PROXY is for https and HTTP_PROXY for http; an unset variable means no proxy", () => {
   expect(chosen("https://hooks.example.com/x")).toBe("secure.example:3128");
   expect(chosen("http://hooks.example.com/x")).toBe("plain.example:3128");
-  expect(proxyFor({ https: "", http: "", except: [] }, { protocol: "https:", hostname: "a", port: "443" })).toBeNull();
+  expect(selectProxy({ https: "", http: "", except: [] }, { protocol: "https:", hostname: "a", port: "443" })).toBeNull();
 });
 
 describe("NO_PROXY, as curl and Go's programs read it", () => {

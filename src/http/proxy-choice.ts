@@ -13,7 +13,7 @@ export type ProxyException =
   | { readonly kind: "all" }
   | { readonly kind: "unreadable"; readonly entry: string }
   | { readonly kind: "cidr"; readonly cidr: readonly [ipaddr.IPv4 | ipaddr.IPv6, number] }
-  | { readonly kind: "host"; readonly name: string; readonly isBelowOnly: boolean; readonly port: string };
+  | { readonly kind: "host"; readonly name: string; readonly isSubdomainsOnly: boolean; readonly port: string };
 
 export const noProxies: ProxySettings = { https: "", http: "", except: [] };
 
@@ -25,7 +25,7 @@ export interface ProxyTarget {
 }
 
 /** The proxy for a request; null for a direct connection. Reads the variables as curl and Go programs (kubectl, Fleet) do. */
-export function proxyFor({ https, http, except }: ProxySettings, target: ProxyTarget): URL | null {
+export function selectProxy({ https, http, except }: ProxySettings, target: ProxyTarget): URL | null {
   const proxy = target.protocol === "https:" ? https : http;
   return proxy === "" || except.some((it) => isExcepted(it, target)) ? null : new URL(proxy);
 }
@@ -43,16 +43,16 @@ export function parseNoProxy(text: string): readonly ProxyException[] {
     .split(",")
     .map((it) => it.trim().toLowerCase())
     .filter((it) => it !== "")
-    .map(exceptionOf);
+    .map(parseProxyException);
 }
 
-function exceptionOf(entry: string): ProxyException {
+function parseProxyException(entry: string): ProxyException {
   if (entry === "*") return { kind: "all" };
   if (ipaddr.isValidCIDR(entry)) return { kind: "cidr", cidr: ipaddr.parseCIDR(entry) };
   const bare = entry.replace(/^\[(.*)\]$/, "$1");
   if (isIP(bare) !== 0) return { kind: "cidr", cidr: [ipaddr.parse(bare), isIP(bare) === 4 ? 32 : 128] };
   const [, dot, name, port = ""] = /^(\*?\.)?([a-z0-9_][-a-z0-9_.]*?)\.?(?::(\d{1,5}))?$/.exec(entry) ?? [];
-  if (name !== undefined) return { kind: "host", name, isBelowOnly: dot !== undefined, port };
+  if (name !== undefined) return { kind: "host", name, isSubdomainsOnly: dot !== undefined, port };
   return { kind: "unreadable", entry };
 }
 
@@ -69,8 +69,8 @@ function isExcepted(exception: ProxyException, { hostname, port }: ProxyTarget):
     }
     case "host": {
       const host = hostname.toLowerCase().replace(/\.$/, "");
-      const isBelow = host.endsWith(`.${exception.name}`);
-      const isHost = isBelow || (!exception.isBelowOnly && host === exception.name);
+      const isSubdomain = host.endsWith(`.${exception.name}`);
+      const isHost = isSubdomain || (!exception.isSubdomainsOnly && host === exception.name);
       return isHost && (exception.port === "" || exception.port === port);
     }
   }

@@ -5,15 +5,15 @@ import { type ForwardProxyOptions, startForwardProxy } from "../../simulator/fac
 import { startWebhookReceiver } from "../../simulator/faces/webhook-receiver.ts";
 import { createReceiverWorld } from "../../simulator/world/receiver.ts";
 import { patienceMs } from "../../test/patience.ts";
-import { gitHubFailure } from "../hosts/github/failure.ts";
+import { classifyGitHubError } from "../hosts/github/failure.ts";
 import { newOctokit } from "../hosts/github/new-octokit.ts";
-import { causes, errorText } from "../hosts/shared/unanswered.ts";
-import { withoutSecrets } from "../secrets/without-secrets.ts";
+import { listErrorCauses, formatHostError } from "../hosts/shared/request-errors.ts";
+import { redactSecrets } from "../secrets/redact-secrets.ts";
 import { createHttpClient, type HttpClient } from "./client.ts";
 import { openTunnel } from "./proxy-tunnel.ts";
-import type { Resolve } from "./resolve.ts";
+import type { DnsResolver } from "./resolve.ts";
 
-const resolve: Resolve = (name, callback) =>
+const resolve: DnsResolver = (name, callback) =>
   name.startsWith("unknown") ? callback(new Error(name), []) : callback(null, [{ address: "127.0.0.1", family: 4 }]);
 
 async function startProxy(options: ForwardProxyOptions | "down"): Promise<string> {
@@ -45,13 +45,13 @@ function post(http: HttpClient, url: string) {
 const readErrors: Readonly<Record<string, (http: HttpClient, url: string) => Promise<string>>> = {
   "a webhook": (http, url) => post(http, url).then(String, (error: Error) => error.message),
   GitHub: async (http, url) => {
-    const octokit = await newOctokit({ baseUrl: url, fetch: http.fetchTrusting(null) });
-    return await octokit.rest.rateLimit.get().then(String, (error: unknown) => gitHubFailure(error, 0).reason);
+    const octokit = await newOctokit({ baseUrl: url, fetch: http.createGuardedFetch(null) });
+    return await octokit.rest.rateLimit.get().then(String, (error: unknown) => classifyGitHubError(error, 0).reason);
   },
   "Gitea and GitLab": (http, url) =>
     http
-      .fetchTrusting(null)(url)
-      .then(String, (error: unknown) => errorText(causes(error).at(-1))),
+      .createGuardedFetch(null)(url)
+      .then(String, (error: unknown) => formatHostError(listErrorCauses(error).at(-1))),
 };
 
 const [allow, exclude] = ["--allow-egress (the chart's egress.allow)", "NO_PROXY (the chart's proxy.exclude)"];
@@ -68,7 +68,7 @@ describe.each(Object.entries(readErrors))("for %s, the error names the setting a
     ["is down", "down", "https://hooks.example", [exclude, https]],
     ["alone can resolve the name", {}, "https://unknown.example", [allow]],
   ] as const)("if the proxy %s", async (_name, options, origin, settings) => {
-    const text = withoutSecrets(await readError(connectThrough(await startProxy(options)), `${origin}/hunter2`));
+    const text = redactSecrets(await readError(connectThrough(await startProxy(options)), `${origin}/hunter2`));
     expect([allow, exclude, https, http].filter((it) => text.includes(it))).toEqual(settings);
     expect(text).not.toMatch(/\bann\b|p@ss|p%40ss|hunter2|\.example|127\.0/);
   });
@@ -95,7 +95,7 @@ test("the error for a proxy that never answers names its setting", async () => {
   const callback = vi.fn<(error: Error | null) => void>();
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   onTestFinished(() => void vi.useRealTimers());
-  openTunnel({ ...tunnel, onDeparture: () => {} }, callback);
+  openTunnel({ ...tunnel, beforeSend: () => {} }, callback);
   vi.advanceTimersByTime(tunnel.timeoutMs);
   expect(callback.mock.calls[0]?.[0]?.message).toContain(`the proxy did not respond in time. Check ${https}`);
 });

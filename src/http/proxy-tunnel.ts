@@ -13,10 +13,10 @@ export class ProxyError extends Error {
   }
 }
 
-export const passByName = "add the host to --allow-egress (the chart's egress.allow)";
-const bypass = "add the host to NO_PROXY (the chart's proxy.exclude)";
+export const allowHostAdvice = "add the host to --allow-egress (the chart's egress.allow)";
+const bypassProxyAdvice = "add the host to NO_PROXY (the chart's proxy.exclude)";
 
-interface Tunnel {
+interface TunnelOptions {
   readonly proxy: URL;
   /** The target's protocol, which decides the setting that `proxy` comes from. */
   readonly protocol: string;
@@ -27,15 +27,15 @@ interface Tunnel {
   readonly port: string;
   readonly timeoutMs: number;
   /** See HttpClientOptions. */
-  readonly onDeparture: () => void;
+  readonly beforeSend: () => void;
 }
 
 /**
  * Asks a proxy for a tunnel (CONNECT, RFC 9110 §9.3.6). Calls the callback once, with an error or a socket to the target. The
  * proxy's own address is not guarded, because the administrator configures it.
  */
-export function openTunnel(tunnel: Tunnel, callback: (error: Error | null, socket: Socket | null) => void): void {
-  const { proxy, host, port, timeoutMs, onDeparture } = tunnel;
+export function openTunnel(tunnel: TunnelOptions, callback: (error: Error | null, socket: Socket | null) => void): void {
+  const { proxy, host, port, timeoutMs, beforeSend } = tunnel;
   const isTls = proxy.protocol === "https:";
   const authority = `${host.includes(":") ? `[${host}]` : host}:${port}`;
   const options: ClientRequestArgs = {
@@ -43,7 +43,7 @@ export function openTunnel(tunnel: Tunnel, callback: (error: Error | null, socke
     port: proxy.port || (isTls ? 443 : 80),
     method: "CONNECT",
     path: authority,
-    headers: { host: authority, ...authorizationOf(proxy) },
+    headers: { host: authority, ...buildProxyAuthHeader(proxy) },
     agent: false,
   };
   const request = isTls ? requestTls(options) : requestPlain(options);
@@ -55,45 +55,52 @@ export function openTunnel(tunnel: Tunnel, callback: (error: Error | null, socke
     if (error !== null) request.destroy();
     callback(error, socket);
   };
-  const unreachable = (what: string) =>
-    done(new ProxyError("ERR_PROXY_UNREACHABLE", `${what}. Check ${settingOf(tunnel)}, or ${bypass}`), null);
-  const refused = (status = 0) => done(new ProxyError("ERR_PROXY_REFUSED", explainRefusal(status, tunnel)), null);
-  const timer = setTimeout(() => unreachable("the proxy did not respond in time"), timeoutMs);
+  const failUnreachable = (what: string) =>
+    done(
+      new ProxyError("ERR_PROXY_UNREACHABLE", `${what}. Check ${describeProxySetting(tunnel)}, or ${bypassProxyAdvice}`),
+      null,
+    );
+  const failRejected = (status = 0) => done(new ProxyError("ERR_PROXY_REFUSED", explainRejection(status, tunnel)), null);
+  const timer = setTimeout(() => failUnreachable("the proxy did not respond in time"), timeoutMs);
   request.once("connect", ({ statusCode = 0 }, socket: Socket, head) => {
     // Bytes that arrive before we have sent anything are not from the target.
     const isOpen = statusCode >= 200 && statusCode < 300 && head.length === 0 && !isDone;
     if (isOpen) return done(null, socket);
     socket.destroy();
-    refused(statusCode);
+    failRejected(statusCode);
   });
   // An answer in place of the tunnel, by a server that does not know CONNECT.
-  request.once("response", ({ statusCode }) => refused(statusCode));
-  request.on("error", ({ code = "no response" }: NodeJS.ErrnoException) => unreachable(`the proxy cannot be reached: ${code}`));
-  const depart = () => {
+  request.once("response", ({ statusCode }) => failRejected(statusCode));
+  request.on("error", ({ code = "no response" }: NodeJS.ErrnoException) =>
+    failUnreachable(`the proxy cannot be reached: ${code}`),
+  );
+  const send = () => {
     try {
-      onDeparture();
+      beforeSend();
       request.end();
     } catch (error) {
       done(error as Error, null);
     }
   };
-  request.once("socket", (socket) => socket.once(isTls ? "secureConnect" : "connect", depart));
+  request.once("socket", (socket) => socket.once(isTls ? "secureConnect" : "connect", send));
 }
 
-function explainRefusal(status: number, tunnel: Tunnel): string {
-  const answered = `the proxy returned ${status}`;
-  if (status === 407) return `${answered}. Set its username and password in ${settingOf(tunnel)}, preferably through a Secret`;
-  if (status < 400) return `${answered}, but did not open a tunnel. Check that ${settingOf(tunnel)} points to an HTTP proxy`;
-  const remedy = `that the proxy allows and can reach the host and port, or ${bypass}`;
-  if (!tunnel.isResolved) return `${answered}. Check ${remedy}`;
-  return `${answered} for the host's IP address. To send it the host name instead, ${passByName}. Otherwise check ${remedy}`;
+function explainRejection(status: number, tunnel: TunnelOptions): string {
+  const statusText = `the proxy returned ${status}`;
+  if (status === 407)
+    return `${statusText}. Set its username and password in ${describeProxySetting(tunnel)}, preferably through a Secret`;
+  if (status < 400)
+    return `${statusText}, but did not open a tunnel. Check that ${describeProxySetting(tunnel)} points to an HTTP proxy`;
+  const remedy = `that the proxy allows and can reach the host and port, or ${bypassProxyAdvice}`;
+  if (!tunnel.isResolved) return `${statusText}. Check ${remedy}`;
+  return `${statusText} for the host's IP address. To send it the host name instead, ${allowHostAdvice}. Otherwise check ${remedy}`;
 }
 
-function settingOf({ protocol }: Tunnel): string {
+function describeProxySetting({ protocol }: TunnelOptions): string {
   return protocol === "https:" ? "HTTPS_PROXY (the chart's proxy.https)" : "HTTP_PROXY (the chart's proxy.http)";
 }
 
-function authorizationOf({ username, password }: URL): Readonly<Record<string, string>> {
+function buildProxyAuthHeader({ username, password }: URL): Readonly<Record<string, string>> {
   if (username === "") return {};
   const credentials = `${decodeURIComponent(username)}:${decodeURIComponent(password)}`;
   return { "proxy-authorization": `Basic ${Buffer.from(credentials).toString("base64")}` };

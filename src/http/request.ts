@@ -21,9 +21,9 @@ export interface HttpResponse {
   /** Cut at `responseBytesMax`. */
   readonly body: string;
   /** Set if the body was interrupted or timed out. `body` is the part that arrived. */
-  readonly isBrokenOff?: true;
+  readonly isIncomplete?: true;
   /** Set if the body is compressed, and says so with a remedy. `body` is then "". */
-  readonly unreadable?: string;
+  readonly unreadableReason?: string;
   /** Set if nothing was sent (`render`, `replay`). The receiver is assumed to accept the message. */
   readonly isAssumed?: true;
 }

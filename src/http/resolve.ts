@@ -1,7 +1,7 @@
 import type { LookupAddress } from "node:dns";
 
 /** As `dns.lookup` with `all: true`. */
-export type Resolve = (
+export type DnsResolver = (
   hostname: string,
   callback: (error: NodeJS.ErrnoException | null, addresses: readonly LookupAddress[]) => void,
 ) => void;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { retryAfterUntil } from "./retry-after.ts";
+import { parseRetryAfter } from "./retry-after.ts";
 
 const now = Date.parse("2026-11-23T12:00:00Z");
 
@@ -15,5 +15,5 @@ test.each([
   ["an empty value", " ", 0],
   ["a negative number", "-5", 0],
 ])("Retry-After: %s", (_, value, until) => {
-  expect(retryAfterUntil(value, now)).toBe(until);
+  expect(parseRetryAfter(value, now)).toBe(until);
 });

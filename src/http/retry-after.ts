@@ -4,7 +4,7 @@ import { limits } from "../core/limits.ts";
  * The time until which a receiver asks us to wait, in milliseconds since the epoch; 0 if it does not ask. Accepts seconds or an
  * HTTP date (RFC 9110 §10.2.3). The wait is at most `limits.retryAfterMaxMs`.
  */
-export function retryAfterUntil(value: string | undefined, now: number): number {
+export function parseRetryAfter(value: string | undefined, now: number): number {
   const text = value?.trim() ?? "";
   if (text === "") return 0;
   const until = /^\d+$/.test(text) ? now + Number(text) * 1_000 : Date.parse(text);

@@ -6,7 +6,7 @@ import type { IncomingMessage } from "node:http";
 import { pino } from "pino";
 import { afterEach, describe, expect, test } from "vitest";
 import { sampleSettings } from "../../test/support/samples/settings.ts";
-import { Health } from "../telemetry/health.ts";
+import { HealthProbes } from "../telemetry/health.ts";
 import type { Metrics } from "../telemetry/metrics.ts";
 import { type RunningServer, type ServerOptions, startServer, hookBytesMax } from "./server.ts";
 
@@ -19,9 +19,9 @@ const metrics: Pick<Metrics, "scrape"> = {
   scrape: async () => ({ contentType: "text/plain; version=0.0.4", body: "signalman_up 1\n" }),
 };
 
-async function start(fields: Partial<ServerOptions> = {}): Promise<RunningServer & { lines: string[]; health: Health }> {
+async function start(fields: Partial<ServerOptions> = {}): Promise<RunningServer & { lines: string[]; health: HealthProbes }> {
   const lines: string[] = [];
-  const health = new Health();
+  const health = new HealthProbes();
   const log = pino({ level: "trace" }, { write: (line: string) => lines.push(line) });
   const options = { host: "127.0.0.1", port: 0, opsPort: 0, hooks: null, health, metrics: metrics as Metrics, log, ...fields };
   const server = await startServer(options);
@@ -48,9 +48,9 @@ describe("the operations port", () => {
     const { opsUrl, health } = await start();
     expect((await fetch(`${opsUrl}/healthz`)).status).toBe(200);
     expect((await fetch(`${opsUrl}/readyz`)).status).toBe(503);
-    health.done("cluster");
-    health.done("caches");
-    health.done("lease");
+    health.markReady("cluster");
+    health.markReady("caches");
+    health.markReady("lease");
     expect((await fetch(`${opsUrl}/readyz`)).status).toBe(200);
     const scraped = await fetch(`${opsUrl}/metrics?x=1`);
     expect([scraped.headers.get("content-type"), await scraped.text()]).toEqual([

@@ -1,14 +1,14 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
-import type { Health } from "../telemetry/health.ts";
+import type { HealthProbes } from "../telemetry/health.ts";
 import type { Log } from "../telemetry/log.ts";
 import type { Metrics } from "../telemetry/metrics.ts";
-import { BoundedBodies } from "./bounded-bodies.ts";
-import { closed, listen, urlOf } from "./listening.ts";
+import { BoundedBodyReader } from "./bounded-bodies.ts";
+import { closeServer, listen, getServerUrl } from "./listening.ts";
 
 /** The largest webhook payload that GitHub delivers (github-facts §1.9). */
 export const hookBytesMax = 26_214_400;
 /** The body of a refused request is read this long before the connection is cut, so that the response can arrive. */
-const refusedBodyMs = 1_000;
+const rejectedBodyDrainMs = 1_000;
 /** All webhook bodies that are being read at once: a sender without the secret can send bodies too, and the heap is small. */
 const hooksInFlightBytesMax = 67_108_864;
 
@@ -23,7 +23,7 @@ export interface ServerOptions {
   /** /metrics, /healthz, /readyz. */
   readonly opsPort: number;
   readonly hooks: HookHandler | null;
-  readonly health: Health;
+  readonly health: HealthProbes;
   readonly metrics: Metrics;
   readonly log: Log;
 }
@@ -39,56 +39,60 @@ export interface RunningServer {
 /** Starts the only two servers: for GitHub's webhooks and for operations. If a port cannot be bound, frees both and rejects. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const { host, port, opsPort, hooks, log } = options;
-  const opsServer = serverOf(log, (request, response) => answerOps(options, request, response));
+  const opsServer = createSafeServer(log, (request, response) => handleOpsRequest(options, request, response));
   const ops = await listen(opsServer, { host, port: opsPort });
   let app: Server | null = null;
   try {
-    if (port !== null && hooks !== null) app = await listen(hookServer(hooks, log), { host, port });
+    if (port !== null && hooks !== null) app = await listen(createHookServer(hooks, log), { host, port });
   } catch (error) {
-    await closed(ops);
+    await closeServer(ops);
     throw error;
   }
   const servers = [ops, app].filter((it) => it !== null);
   return {
-    opsUrl: urlOf(ops),
-    appUrl: app === null ? "" : urlOf(app),
+    opsUrl: getServerUrl(ops),
+    appUrl: app === null ? "" : getServerUrl(app),
     async close() {
-      await Promise.all(servers.map(closed));
+      await Promise.all(servers.map(closeServer));
     },
   };
 }
 
-function hookServer(hooks: HookHandler, log: Log): Server {
-  const bodies = new BoundedBodies({ bytesMax: hookBytesMax, allBytesMax: hooksInFlightBytesMax });
-  return serverOf(log, (request, response) => answerHook({ hooks, bodies }, request, response));
+function createHookServer(hooks: HookHandler, log: Log): Server {
+  const bodies = new BoundedBodyReader({ bytesMax: hookBytesMax, allBytesMax: hooksInFlightBytesMax });
+  return createSafeServer(log, (request, response) => handleHookRequest({ hooks, bodies }, request, response));
 }
 
 /** The server turns an error into a 500 and one log line, without the request body. Other requests are not affected. */
-function serverOf(log: Log, answer: (request: IncomingMessage, response: ServerResponse) => Promise<void>): Server {
+function createSafeServer(log: Log, handle: (request: IncomingMessage, response: ServerResponse) => Promise<void>): Server {
   return createServer((request, response) => {
-    answer(request, response).catch((error: unknown) => {
+    handle(request, response).catch((error: unknown) => {
       log.error({ error, method: request.method }, "failed to handle a request");
-      if (!response.headersSent) end(response, { status: 500, body: "error\n" });
+      if (!response.headersSent) sendResponse(response, { status: 500, body: "error\n" });
       else if (!response.writableEnded) response.destroy();
     });
   });
 }
 
-async function answerOps({ health, metrics }: ServerOptions, request: IncomingMessage, response: ServerResponse): Promise<void> {
+async function handleOpsRequest(
+  { health, metrics }: ServerOptions,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
   request.resume();
   if (request.method !== "GET" && request.method !== "HEAD")
-    return end(response, { status: 405, body: "method not allowed; use GET\n" });
+    return sendResponse(response, { status: 405, body: "method not allowed; use GET\n" });
   switch (URL.parse(request.url ?? "", "http://ops")?.pathname) {
     case "/healthz":
-      return end(response, health.live());
+      return sendResponse(response, health.getLiveness());
     case "/readyz":
-      return end(response, health.ready());
+      return sendResponse(response, health.getReadiness());
     case "/metrics": {
       const { contentType, body } = await metrics.scrape();
-      return end(response, { status: 200, body, contentType });
+      return sendResponse(response, { status: 200, body, contentType });
     }
     default:
-      return end(response, { status: 404, body: "try /metrics, /healthz or /readyz\n" });
+      return sendResponse(response, { status: 404, body: "try /metrics, /healthz or /readyz\n" });
   }
 }
 
@@ -96,27 +100,27 @@ async function answerOps({ health, metrics }: ServerOptions, request: IncomingMe
  * Reads the body with a size limit, because Probot has none (github-facts §2.6). Probot then checks the signature. The body is
  * never logged.
  */
-async function answerHook(
-  { hooks, bodies }: { hooks: HookHandler; bodies: BoundedBodies },
+async function handleHookRequest(
+  { hooks, bodies }: { hooks: HookHandler; bodies: BoundedBodyReader },
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   const read = await bodies.read(request);
   if (read.kind === "gone") return;
-  if (read.kind === "refused") return refuse(read.status, request, response);
+  if (read.kind === "refused") return rejectRequest(read.status, request, response);
   const isHandled = await hooks(Object.assign(request, { body: read.text }), response);
-  if (!isHandled && !response.headersSent) end(response, { status: 404, body: "not found\n" });
+  if (!isHandled && !response.headersSent) sendResponse(response, { status: 404, body: "not found\n" });
 }
 
 /** Discards the rest of the body for a while. Closing a connection with unread bytes resets it, which loses the response. */
-function refuse(status: 413 | 503, request: IncomingMessage, response: ServerResponse): void {
-  const cut = setTimeout(() => request.destroy(), refusedBodyMs);
-  request.once("close", () => clearTimeout(cut));
+function rejectRequest(status: 413 | 503, request: IncomingMessage, response: ServerResponse): void {
+  const timer = setTimeout(() => request.destroy(), rejectedBodyDrainMs);
+  request.once("close", () => clearTimeout(timer));
   request.resume();
-  end(response, { status, body: status === 413 ? "too large\n" : "too busy\n" });
+  sendResponse(response, { status, body: status === 413 ? "too large\n" : "too busy\n" });
 }
 
-function end(
+function sendResponse(
   response: ServerResponse,
   { status, body, contentType = "text/plain; charset=utf-8" }: { status: number; body: string; contentType?: string },
 ): void {

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import type { Resolve } from "./resolve.ts";
+import type { DnsResolver } from "./resolve.ts";
 import { shareLookups } from "./share-lookups.ts";
 
 test("concurrent lookups of a name share one query, and a later lookup starts a new query", () => {
-  const asked: [hostname: string, answer: Parameters<Resolve>[1]][] = [];
+  const asked: [hostname: string, answer: Parameters<DnsResolver>[1]][] = [];
   const resolve = shareLookups((hostname, answer) => asked.push([hostname, answer]));
   const told: string[] = [];
   const look = (hostname: string, who: string) =>

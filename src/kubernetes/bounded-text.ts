@@ -1,5 +1,5 @@
 /** Gathers one text after another from their parts. Each is decoded as a whole, so no character is split. */
-export class BoundedText {
+export class BoundedTextBuffer {
   readonly #bytesMax: number;
   readonly #onOversized: () => void;
   #parts: Buffer[] = [];

@@ -8,16 +8,16 @@ import { startScriptedServer } from "../../test/support/kubernetes/scripted-serv
 import { startMs, until, useSimulatedCluster } from "../../test/support/kubernetes/simulated-cluster.ts";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { KubernetesClient } from "./client.ts";
-import { clusterUid } from "./cluster-uid.ts";
-import { type Credentials, loadCredentials } from "./credentials.ts";
+import { fetchClusterUid } from "./cluster-uid.ts";
+import { type KubernetesCredentials, loadCredentials } from "./credentials.ts";
 import { KubernetesError } from "./kubernetes-error.ts";
-import { resourcePath } from "./resource-path.ts";
+import { toResourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 
 const cluster = useSimulatedCluster();
 const { signal } = new AbortController();
-const bundles = resourcePath(resources.bundles, { namespace: "default" });
-const bundle = (name: string) => resourcePath(resources.bundles, { namespace: "default", name });
+const bundles = toResourcePath(resources.bundles, { namespace: "default" });
+const bundle = (name: string) => toResourcePath(resources.bundles, { namespace: "default", name });
 const object = (name: string) => ({
   apiVersion: "fleet.cattle.io/v1alpha1",
   kind: "Bundle",
@@ -53,7 +53,7 @@ describe("the client", () => {
       reason: "NotFound",
       code: "KubernetesNotFound",
       message: 'bundles.fleet.cattle.io "a" not found',
-      isUnknown: false,
+      isOutcomeUnknown: false,
     });
   });
 
@@ -70,29 +70,29 @@ describe("the client", () => {
     expect(await failureOf(client.get(bundle("a"), { signal }))).toMatchObject({
       status: 429,
       retryAfterMs: 3_000,
-      isUnknown: false,
+      isOutcomeUnknown: false,
     });
     api.faults.add({ fault: { kind: "cut" }, times: 1 });
     expect(await failureOf(client.get(bundle("a"), { signal }))).toMatchObject({
       status: 0,
       reason: "Disconnected",
-      isUnknown: true,
+      isOutcomeUnknown: true,
     });
     api.faults.add({ fault: { kind: "silence" }, times: 2 });
     const slow = failureOf(client.get(bundle("a"), { signal }));
     await until(() => api.requests.length === 3);
     clock.moveTo(startMs + 10_000);
-    expect(await slow).toMatchObject({ status: 0, reason: "Timeout", isUnknown: true });
+    expect(await slow).toMatchObject({ status: 0, reason: "Timeout", isOutcomeUnknown: true });
     const controller = new AbortController();
     const abandoned = failureOf(client.get(bundle("a"), { signal: controller.signal }));
     await until(() => api.requests.length === 4);
     controller.abort();
-    expect(await abandoned).toMatchObject({ status: 0, reason: "Aborted", isUnknown: true });
+    expect(await abandoned).toMatchObject({ status: 0, reason: "Aborted", isOutcomeUnknown: true });
   });
 
   test("leaves no timer behind", async () => {
     const { client, clock } = cluster();
-    await client.get(resourcePath(resources.namespaces), { signal });
+    await client.get(toResourcePath(resources.namespaces), { signal });
     await failureOf(client.get(bundle("none"), { signal }));
     expect(clock.nextMs()).toBe(Infinity);
   });
@@ -109,7 +109,7 @@ describe("the client", () => {
     const client = new KubernetesClient({ credentials: await credentialsOf(kubeconfig, clock), clock });
     onTestFinished(() => client.close());
     const failure = await failureOf(client.get("/api/v1/namespaces/a/secrets/b", { signal }));
-    expect(failure).toMatchObject({ reason: "InvalidAnswer", isUnknown: true });
+    expect(failure).toMatchObject({ reason: "InvalidAnswer", isOutcomeUnknown: true });
     expect(failure.message).not.toContain("c2VjcmV0");
   });
 
@@ -148,14 +148,14 @@ describe("the client", () => {
     expect(bundle("../../secrets/x?y#z")).toBe(
       "/apis/fleet.cattle.io/v1alpha1/namespaces/default/bundles/..%2F..%2Fsecrets%2Fx%3Fy%23z",
     );
-    expect(resourcePath(resources.namespaces, { name: "kube-system" })).toBe("/api/v1/namespaces/kube-system");
+    expect(toResourcePath(resources.namespaces, { name: "kube-system" })).toBe("/api/v1/namespaces/kube-system");
   });
 });
 
 test("the cluster is identified by the uid of kube-system", async () => {
   const { objects, client } = cluster();
   const found = objects.find(kinds.namespace, { namespace: "", name: "kube-system" });
-  expect(await clusterUid(client, signal)).toBe(found?.metadata.uid);
+  expect(await fetchClusterUid(client, signal)).toBe(found?.metadata.uid);
 });
 
 test("a refused token is read again for the next request", async () => {
@@ -174,7 +174,7 @@ test("a refused token is read again for the next request", async () => {
         current = token(api.token);
       },
       close: () => current.dispatcher.destroy(),
-    } as unknown as Credentials,
+    } as unknown as KubernetesCredentials,
   });
   onTestFinished(() => client.close());
   expect(await failureOf(client.get(bundles, { signal }))).toMatchObject({ status: 401 });
@@ -203,7 +203,7 @@ describe("credentials", () => {
     vi.stubEnv("KUBECONFIG", "");
     vi.stubEnv("HOME", "/nonexistent");
     const failure = await failureOf(loadCredentials("", cluster().clock));
-    expect(failure).toMatchObject({ code: "KubernetesNoCredentials", isUnknown: false });
+    expect(failure).toMatchObject({ code: "KubernetesNoCredentials", isOutcomeUnknown: false });
     expect(failure.message).toContain("Set KUBECONFIG to a file that kubectl can use");
   });
 

@@ -1,34 +1,34 @@
 import type { Readable } from "node:stream";
 import { type Dispatcher, request } from "undici";
-import { jsonOrText } from "../core/fleet/raw-value.ts";
+import { parseJsonOrText } from "../core/fleet/raw-value.ts";
 import { limits } from "../core/limits.ts";
 import type { Clock } from "../clock/clock.ts";
-import { encodingRefusal } from "../http/content-encoding.ts";
-import type { Authorization, Credentials } from "./credentials.ts";
+import { checkContentEncoding } from "../http/content-encoding.ts";
+import type { Authorization, KubernetesCredentials } from "./credentials.ts";
 import { Deadline } from "../clock/deadline.ts";
 import { KubernetesError } from "./kubernetes-error.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { LineDecoder } from "./line-decoder.ts";
 import { ListDecoder } from "./list-decoder.ts";
-import { statusError } from "./status-error.ts";
-import { TurnBudget } from "./turn-budget.ts";
+import { createStatusError } from "./status-error.ts";
+import { TimeSlice } from "./time-slice.ts";
 
 /** One read or write of one object; the API server itself ends a request after 60 s. */
 const kubernetesRequestMs = 10_000;
 /** The timeout for one page of a list, even if data is still arriving. */
 const kubernetesPageMs = 60_000;
 /** One answer that is read as a whole. */
-const kubernetesAnswerBytesMax = 16_777_216;
+const responseBytesMax = 16_777_216;
 
-export type Query = Readonly<Record<string, string | number | boolean>>;
+export type KubernetesQuery = Readonly<Record<string, string | number | boolean>>;
 
 export interface RequestOptions {
   readonly signal: AbortSignal;
   /** `kubernetesRequestMs` by default. */
   readonly timeoutMs?: number;
-  readonly query?: Query;
+  readonly query?: KubernetesQuery;
   /** Asks for metadata only, so that a large object is not sent back and parsed. A server may still send the whole object. */
-  readonly isMetadataEnough?: boolean;
+  readonly isMetadataOnly?: boolean;
 }
 
 export interface ListOptions extends RequestOptions {
@@ -47,7 +47,7 @@ export interface ListPage {
 
 export interface WatchOptions {
   readonly signal: AbortSignal;
-  readonly query?: Query;
+  readonly query?: KubernetesQuery;
   /** Each event as it is decoded; `object` is a KubernetesObject, or a Status if `type` is ERROR. */
   readonly onEvent: (type: string, object: unknown) => void;
   readonly onOversized: () => void;
@@ -55,7 +55,7 @@ export interface WatchOptions {
   readonly onAlive: () => void;
 }
 
-interface Call extends RequestOptions {
+interface ApiRequest extends RequestOptions {
   readonly method: Dispatcher.HttpMethod;
   readonly path: string;
   readonly body?: unknown;
@@ -63,7 +63,7 @@ interface Call extends RequestOptions {
   readonly isList?: true;
 }
 
-type Answer = Dispatcher.ResponseData;
+type ApiResponse = Dispatcher.ResponseData;
 
 /**
  * HTTP/1.1 gives each request in flight its own connection. With HTTP/2 all requests share one. If that connection dies silently
@@ -71,17 +71,17 @@ type Answer = Dispatcher.ResponseData;
  * this option per request, although its types omit it.
  */
 const protocol = { allowH2: false };
-const metadataOnly = (kind: string) => `application/json;as=${kind};g=meta.k8s.io;v=v1, application/json`;
+const getMetadataAcceptHeader = (kind: string) => `application/json;as=${kind};g=meta.k8s.io;v=v1, application/json`;
 
 /**
  * An HTTP and JSON client for one API server. Every call ends with a response, an abort or a timeout. Every failure is a
  * KubernetesError; `status` 0 means no response. The client never retries: only the caller knows whether a retry is safe.
  */
 export class KubernetesClient {
-  readonly #credentials: Credentials;
+  readonly #credentials: KubernetesCredentials;
   readonly #clock: Clock;
 
-  constructor({ credentials, clock }: { credentials: Credentials; clock: Clock }) {
+  constructor({ credentials, clock }: { credentials: KubernetesCredentials; clock: Clock }) {
     this.#credentials = credentials;
     this.#clock = clock;
   }
@@ -92,21 +92,21 @@ export class KubernetesClient {
   }
 
   get(path: string, options: RequestOptions): Promise<KubernetesObject> {
-    return this.#object({ ...options, method: "GET", path });
+    return this.#requestObject({ ...options, method: "GET", path });
   }
 
   create(path: string, object: unknown, options: RequestOptions): Promise<KubernetesObject> {
-    return this.#object({ ...options, method: "POST", path, body: object });
+    return this.#requestObject({ ...options, method: "POST", path, body: object });
   }
 
   /** PUT. With `metadata.resourceVersion`, fails with 409 if the object has changed since that version. */
   replace(path: string, object: unknown, options: RequestOptions): Promise<KubernetesObject> {
-    return this.#object({ ...options, method: "PUT", path, body: object });
+    return this.#requestObject({ ...options, method: "PUT", path, body: object });
   }
 
   /** JSON merge patch (RFC 7386): null removes a field, lists are replaced as a whole. */
   patch(path: string, body: unknown, options: RequestOptions): Promise<KubernetesObject> {
-    return this.#object({ ...options, method: "PATCH", path, body, contentType: "application/merge-patch+json" });
+    return this.#requestObject({ ...options, method: "PATCH", path, body, contentType: "application/merge-patch+json" });
   }
 
   /** DELETE. Fails with 409 if the object no longer matches `preconditions` (uid, resourceVersion). */
@@ -121,16 +121,16 @@ export class KubernetesClient {
 
   /** One page of a list (`limit`, `continue` and selectors go in `query`), object by object. */
   list(path: string, { onItem, onOversized = () => {}, ...options }: ListOptions): Promise<ListPage> {
-    const call: Call = { timeoutMs: kubernetesPageMs, ...options, method: "GET", path, isList: true };
+    const call: ApiRequest = { timeoutMs: kubernetesPageMs, ...options, method: "GET", path, isList: true };
     return this.#call(call, async ({ body }) => {
       const itemBytesMax = limits.kubernetesObjectBytesMax;
-      const decoder = new ListDecoder({ itemBytesMax, onItem: (json) => onItem(parsed(json)), onOversized });
-      const turn = new TurnBudget();
+      const decoder = new ListDecoder({ itemBytesMax, onItem: (json) => onItem(parseObject(json)), onOversized });
+      const timeSlice = new TimeSlice();
       for await (const chunk of body as AsyncIterable<Buffer>) {
         decoder.push(chunk);
-        await turn.spend();
+        await timeSlice.yieldIfExpired();
       }
-      return pageOf(decoder);
+      return finishListPage(decoder);
     });
   }
 
@@ -143,16 +143,16 @@ export class KubernetesClient {
     return this.#call({ ...options, query, method: "GET", path, timeoutMs: Infinity }, async ({ body }) => {
       onAlive();
       const onLine = (line: string) => {
-        const { type, object } = parsed(line) as { type?: unknown; object?: unknown };
-        if (typeof type !== "string") throw invalidAnswer("a watch event has no type");
+        const { type, object } = parseObject(line) as { type?: unknown; object?: unknown };
+        if (typeof type !== "string") throw newInvalidResponseError("a watch event has no type");
         onEvent(type, object);
       };
-      const turn = new TurnBudget();
+      const timeSlice = new TimeSlice();
       const decoder = new LineDecoder({ lineBytesMax: limits.kubernetesObjectBytesMax, onLine, onOversized });
       for await (const chunk of body as AsyncIterable<Buffer>) {
         onAlive();
         decoder.push(chunk);
-        await turn.spend();
+        await timeSlice.yieldIfExpired();
       }
     });
   }
@@ -161,31 +161,31 @@ export class KubernetesClient {
     return this.#credentials.close();
   }
 
-  #object(call: Call): Promise<KubernetesObject> {
-    return this.#call(call, async ({ body }) => parsed(await readText(body)) as KubernetesObject);
+  #requestObject(call: ApiRequest): Promise<KubernetesObject> {
+    return this.#call(call, async ({ body }) => parseObject(await readText(body)) as KubernetesObject);
   }
 
   /** Sends the request and passes a 2xx response to `read`. Any other status or error becomes a KubernetesError. */
-  async #call<T>(call: Call, read: (answer: Answer) => Promise<T>): Promise<T> {
+  async #call<T>(call: ApiRequest, read: (response: ApiResponse) => Promise<T>): Promise<T> {
     const afterMs = call.timeoutMs ?? kubernetesRequestMs;
     const deadline = new Deadline({ clock: this.#clock, parent: call.signal, afterMs });
     try {
       // An exec plugin may hang, and cannot be aborted.
       const authorization = await deadline.race(this.#credentials.authorize());
       // undici also ignores the signal while a request waits for its connection.
-      const answer = await deadline.race(this.#send(call, authorization, deadline.signal));
-      const unreadable = dropIfEncoded(answer, call);
-      if (answer.statusCode < 200 || answer.statusCode > 299) throw await this.#refused(answer, unreadable);
-      if (unreadable !== null) throw invalidAnswer(unreadable);
-      return await read(answer);
+      const response = await deadline.race(this.#send(call, authorization, deadline.signal));
+      const unreadable = dropIfEncoded(response, call);
+      if (response.statusCode < 200 || response.statusCode > 299) throw await this.#toStatusError(response, unreadable);
+      if (unreadable !== null) throw newInvalidResponseError(unreadable);
+      return await read(response);
     } catch (error) {
-      throw this.#failure(error, { call, deadline, afterMs });
+      throw this.#toKubernetesError(error, { call, deadline, afterMs });
     } finally {
       deadline.release();
     }
   }
 
-  #send(call: Call, { headers, dispatcher }: Authorization, signal: AbortSignal): Promise<Answer> {
+  #send(call: ApiRequest, { headers, dispatcher }: Authorization, signal: AbortSignal): Promise<ApiResponse> {
     const { method, path, query = {}, body, contentType = "application/json" } = call;
     const address = new URL(this.#credentials.server + path);
     for (const [name, value] of Object.entries(query)) address.searchParams.set(name, String(value));
@@ -196,8 +196,8 @@ export class KubernetesClient {
       signal,
       headers: {
         accept:
-          call.isMetadataEnough === true
-            ? metadataOnly(call.isList === true ? "PartialObjectMetadataList" : "PartialObjectMetadata")
+          call.isMetadataOnly === true
+            ? getMetadataAcceptHeader(call.isList === true ? "PartialObjectMetadataList" : "PartialObjectMetadata")
             : "application/json",
         "accept-encoding": "identity",
         "user-agent": "signalman",
@@ -211,34 +211,37 @@ export class KubernetesClient {
     });
   }
 
-  async #refused({ statusCode, headers, body }: Answer, unreadable: string | null): Promise<KubernetesError> {
+  async #toStatusError({ statusCode, headers, body }: ApiResponse, unreadable: string | null): Promise<KubernetesError> {
     if (statusCode === 401) this.#credentials.invalidate();
     const text = unreadable ?? (await readText(body));
     const retryAfter = headers["retry-after"];
-    return statusError({
+    return createStatusError({
       status: statusCode,
-      body: jsonOrText(text),
+      body: parseJsonOrText(text),
       retryAfter: Array.isArray(retryAfter) ? retryAfter[0] : retryAfter,
       nowMs: this.#clock.now(),
     });
   }
 
-  #failure(error: unknown, { call, deadline, afterMs }: { call: Call; deadline: Deadline; afterMs: number }): KubernetesError {
+  #toKubernetesError(
+    error: unknown,
+    { call, deadline, afterMs }: { call: ApiRequest; deadline: Deadline; afterMs: number },
+  ): KubernetesError {
     const what = `${call.method} ${call.path}`;
-    if (deadline.isOver)
+    if (deadline.isExpired)
       return new KubernetesError({ status: 0, reason: "Timeout", message: `${what}: no response within ${afterMs} ms` });
     if (deadline.signal.aborted) return new KubernetesError({ status: 0, reason: "Aborted", message: `${what}: aborted` });
     if (error instanceof KubernetesError) return error;
-    return new KubernetesError({ status: 0, reason: "Disconnected", message: `${what}: ${causeOf(error)}` });
+    return new KubernetesError({ status: 0, reason: "Disconnected", message: `${what}: ${formatErrorChain(error)}` });
   }
 }
 
 /** Discards a compressed body, and returns why; null for a plain one. The body of a watch would never end by itself. */
-function dropIfEncoded({ statusCode: status, headers, body }: Answer, { method, path }: Call): string | null {
-  const refusal = encodingRefusal({ status, headers }, { sender: "the API server", offered: "identity" });
-  if (refusal === null) return null;
+function dropIfEncoded({ statusCode: status, headers, body }: ApiResponse, { method, path }: ApiRequest): string | null {
+  const problem = checkContentEncoding({ status, headers }, { sender: "the API server", offered: "identity" });
+  if (problem === null) return null;
   body.on("error", () => {}).destroy();
-  return `${method} ${path}: ${refusal}`;
+  return `${method} ${path}: ${problem}`;
 }
 
 async function readText(body: Readable): Promise<string> {
@@ -246,18 +249,18 @@ async function readText(body: Readable): Promise<string> {
   let bytes = 0;
   for await (const chunk of body as AsyncIterable<Buffer>) {
     bytes += chunk.length;
-    if (bytes > kubernetesAnswerBytesMax) throw invalidAnswer(`the response is larger than ${kubernetesAnswerBytesMax} bytes`);
+    if (bytes > responseBytesMax) throw newInvalidResponseError(`the response is larger than ${responseBytesMax} bytes`);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString();
 }
 
-function pageOf(decoder: ListDecoder): ListPage {
+function finishListPage(decoder: ListDecoder): ListPage {
   let envelope: unknown;
   try {
     envelope = decoder.end();
   } catch {
-    throw invalidAnswer("the list is not valid JSON");
+    throw newInvalidResponseError("the list is not valid JSON");
   }
   const { resourceVersion = "", continue: continueToken = "" } =
     (envelope as { metadata?: { resourceVersion?: string; continue?: string } }).metadata ?? {};
@@ -265,20 +268,20 @@ function pageOf(decoder: ListDecoder): ListPage {
 }
 
 /** JSON that should be an object. The text is not quoted in the error: it may be a Secret. */
-function parsed(json: string): unknown {
-  const value = jsonOrText(json);
-  if (typeof value !== "object" || value === null) throw invalidAnswer("the response is not a JSON object");
+function parseObject(json: string): unknown {
+  const value = parseJsonOrText(json);
+  if (typeof value !== "object" || value === null) throw newInvalidResponseError("the response is not a JSON object");
   return value;
 }
 
-function invalidAnswer(message: string): KubernetesError {
+function newInvalidResponseError(message: string): KubernetesError {
   return new KubernetesError({ status: 0, reason: "InvalidAnswer", message });
 }
 
 /** The error's message with its causes, because undici wraps socket errors. */
-function causeOf(error: unknown): string {
+function formatErrorChain(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const { code } = error as { code?: string };
-  const cause = error.cause === undefined ? "" : `: ${causeOf(error.cause)}`;
+  const cause = error.cause === undefined ? "" : `: ${formatErrorChain(error.cause)}`;
   return `${error.message === "" ? (code ?? error.name) : error.message}${cause}`;
 }

@@ -2,12 +2,12 @@ import { hash } from "node:crypto";
 import type { KubeConfig } from "@kubernetes/client-node/dist/config.js";
 import { Agent, type Dispatcher } from "undici";
 import type { Clock } from "../clock/clock.ts";
-import { nearest } from "../core/text/suggest.ts";
-import { KubernetesError, messageOf } from "./kubernetes-error.ts";
+import { findClosestMatch } from "../core/text/suggest.ts";
+import { KubernetesError, toErrorMessage } from "./kubernetes-error.ts";
 import { readKubeconfig } from "./read-kubeconfig.ts";
 
 /** Tokens and certificates are read again this often (client-go: a minute), and after a 401. */
-const credentialsMs = 30_000;
+const credentialsRefreshMs = 30_000;
 
 /** The credentials of one request. */
 export interface Authorization {
@@ -16,7 +16,7 @@ export interface Authorization {
   readonly dispatcher: Dispatcher;
 }
 
-const usualRemedy = "Set KUBECONFIG to a file that kubectl can use, or run in a pod with a ServiceAccount.";
+const defaultRemedy = "Set KUBECONFIG to a file that kubectl can use, or run in a pod with a ServiceAccount.";
 
 type RequestContext = Parameters<KubeConfig["applySecurityAuthentication"]>[0];
 
@@ -26,34 +26,35 @@ type RequestContext = Parameters<KubeConfig["applySecurityAuthentication"]>[0];
  *
  * Throws KubernetesError "NoCredentials" if no cluster is configured, or the kubeconfig cannot be read.
  */
-export async function loadCredentials(paths: string, clock: Clock, contextName = ""): Promise<Credentials> {
+export async function loadCredentials(paths: string, clock: Clock, contextName = ""): Promise<KubernetesCredentials> {
   let config: KubeConfig;
   try {
     config = await readKubeconfig(paths);
   } catch (error) {
-    throw noCredentials(`the kubeconfig cannot be read: ${messageOf(error)}`);
+    throw newCredentialsError(`the kubeconfig cannot be read: ${toErrorMessage(error)}`);
   }
   if (contextName !== "") useContext(config, contextName);
   const cluster = config.getCurrentCluster();
-  if (cluster === null) throw noCredentials("the kubeconfig has no current context, or its context does not specify a cluster");
+  if (cluster === null)
+    throw newCredentialsError("the kubeconfig has no current context, or its context does not specify a cluster");
   if (cluster.name === "cluster" && cluster.server === "http://localhost:8080")
-    throw noCredentials("no kubeconfig or ServiceAccount was found");
+    throw newCredentialsError("no kubeconfig or ServiceAccount was found");
   allowLoopback(cluster);
-  return new Credentials(config, cluster.server, { clock });
+  return new KubernetesCredentials(config, cluster.server, { clock });
 }
 
 function useContext(config: KubeConfig, name: string): void {
   const names = config.getContexts().map((it) => it.name);
   if (!names.includes(name)) {
-    const meant = nearest(name, names);
-    const remedy = meant === null ? 'See "kubectl config get-contexts".' : `Did you mean ${meant}?`;
+    const suggestion = findClosestMatch(name, names);
+    const remedy = suggestion === null ? 'See "kubectl config get-contexts".' : `Did you mean ${suggestion}?`;
     const message = `the kubeconfig has no context ${JSON.stringify(name)}. ${remedy}`;
     throw new KubernetesError({ status: 0, reason: "NoCredentials", message });
   }
   config.setCurrentContext(name);
 }
 
-export class Credentials {
+export class KubernetesCredentials {
   /** Base address of the API server, without a slash at its end. */
   readonly server: string;
   /** The context's namespace; "default" if it has none. */
@@ -62,25 +63,25 @@ export class Credentials {
   readonly #clock: Clock;
   readonly #remedy: string;
   /** Plain HTTP, or HTTPS with the system's certificates: client-node makes no dispatcher for those. */
-  readonly #plain = new Agent();
-  #made: Dispatcher | null = null;
+  readonly #defaultDispatcher = new Agent();
+  #customDispatcher: Dispatcher | null = null;
   #fingerprint = "";
   #current: { readonly authorization: Promise<Authorization>; readonly atMs: number } | null = null;
 
   /** `remedy` ends the error if the credentials cannot be read. */
-  constructor(config: KubeConfig, server: string, { clock, remedy = usualRemedy }: { clock: Clock; remedy?: string }) {
+  constructor(config: KubeConfig, server: string, { clock, remedy = defaultRemedy }: { clock: Clock; remedy?: string }) {
     this.server = server.replace(/\/+$/, "");
     this.namespace = config.getContextObject(config.getCurrentContext())?.namespace ?? "default";
     this.#config = config;
     this.#clock = clock;
     this.#remedy = remedy;
-    this.#makeOneDispatcher();
+    this.#reuseDispatcher();
   }
 
-  /** Reads tokens and certificates again at most every `credentialsMs`. Throws KubernetesError "NoCredentials". */
+  /** Reads tokens and certificates again at most every `credentialsRefreshMs`. Throws KubernetesError "NoCredentials". */
   authorize(): Promise<Authorization> {
     const now = this.#clock.now();
-    if (this.#current !== null && now - this.#current.atMs < credentialsMs) return this.#current.authorization;
+    if (this.#current !== null && now - this.#current.atMs < credentialsRefreshMs) return this.#current.authorization;
     const authorization = this.#read();
     this.#current = { authorization, atMs: now };
     authorization.catch(() => this.invalidate());
@@ -94,37 +95,37 @@ export class Credentials {
 
   async close(): Promise<void> {
     this.invalidate();
-    await Promise.all([this.#plain.destroy(), this.#made?.destroy()]);
+    await Promise.all([this.#defaultDispatcher.destroy(), this.#customDispatcher?.destroy()]);
   }
 
   async #read(): Promise<Authorization> {
     const headers: Record<string, string> = {};
-    let made: Dispatcher | null = null;
+    let created: Dispatcher | null = null;
     // The only methods of RequestContext that client-node calls here. A test with the real library checks this.
     const context = {
       setHeaderParam: (name: string, value: string) => {
         headers[name.toLowerCase()] = value.trim();
       },
       setDispatcher: (dispatcher: Dispatcher) => {
-        made = dispatcher;
+        created = dispatcher;
       },
     };
     try {
       await this.#config.applySecurityAuthentication(context as unknown as RequestContext);
     } catch (error) {
-      throw noCredentials(messageOf(error), this.#remedy);
+      throw newCredentialsError(toErrorMessage(error), this.#remedy);
     }
-    if (made !== null) this.#replaceDispatcher(made);
-    return { headers, dispatcher: this.#made ?? this.#plain };
+    if (created !== null) this.#replaceDispatcher(created);
+    return { headers, dispatcher: this.#customDispatcher ?? this.#defaultDispatcher };
   }
 
   /**
    * client-node creates a dispatcher, with new connections, on every call. This prevents that while the options are unchanged.
    */
-  #makeOneDispatcher(): void {
-    const make = this.#config.createDispatcherOptions.bind(this.#config);
+  #reuseDispatcher(): void {
+    const create = this.#config.createDispatcherOptions.bind(this.#config);
     this.#config.createDispatcherOptions = (cluster, agentOptions) => {
-      const options = make(cluster, agentOptions);
+      const options = create(cluster, agentOptions);
       const fingerprint = hash("sha256", JSON.stringify(options));
       if (fingerprint === this.#fingerprint) return { type: "none" };
       this.#fingerprint = fingerprint;
@@ -133,9 +134,9 @@ export class Credentials {
   }
 
   /** The old dispatcher finishes its requests before it closes, so rotating a certificate does not interrupt a watch. */
-  #replaceDispatcher(made: Dispatcher): void {
-    const old = this.#made;
-    this.#made = made;
+  #replaceDispatcher(created: Dispatcher): void {
+    const old = this.#customDispatcher;
+    this.#customDispatcher = created;
     old?.close().catch(() => {});
   }
 }
@@ -146,7 +147,7 @@ export function allowLoopback(cluster: { readonly server: string; skipTLSVerify?
   if (protocol === "http:" && ["127.0.0.1", "localhost", "[::1]"].includes(hostname)) cluster.skipTLSVerify = true;
 }
 
-function noCredentials(found: string, remedy = usualRemedy): KubernetesError {
-  const message = `Cannot authenticate to Kubernetes: ${found}. ${remedy}`.trim();
+function newCredentialsError(problem: string, remedy = defaultRemedy): KubernetesError {
+  const message = `Cannot authenticate to Kubernetes: ${problem}. ${remedy}`.trim();
   return new KubernetesError({ status: 0, reason: "NoCredentials", message });
 }

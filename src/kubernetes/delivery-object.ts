@@ -1,5 +1,5 @@
 import type { DeliveryDocument, DeliverySpec } from "../core/delivery/stream/delivery-document.ts";
-import { objectOf } from "../core/fleet/raw-value.ts";
+import { toObject } from "../core/fleet/raw-value.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 
 /** Holds the nonce of the write that produced the stored object. */
@@ -8,12 +8,12 @@ const shardLabel = "signalman.dev/shard";
 const installationLabel = "signalman.dev/installation";
 
 /** Selects the Deliveries of one shard. */
-export function deliverySelector(shard: string): string {
+export function getShardSelector(shard: string): string {
   return `${shardLabel}=${shard}`;
 }
 
 /** Selects the Deliveries of all other shards. */
-export function othersSelector(shard: string): string {
+export function getOtherShardsSelector(shard: string): string {
   return `${shardLabel}!=${shard}`;
 }
 
@@ -44,11 +44,11 @@ export function toDeliveryObject({ namespace, name, spec }: DeliveryDocument, wr
 }
 
 /** The id of the installation that wrote the object; "" if it was a version that stored none. */
-export function installationOf({ metadata }: KubernetesObject): string {
+export function getInstallationId({ metadata }: KubernetesObject): string {
   return metadata.labels?.[installationLabel] ?? "";
 }
 
-export function nonceOf({ metadata }: KubernetesObject): string {
+export function getWriteNonce({ metadata }: KubernetesObject): string {
   return metadata.annotations?.[writeAnnotation] ?? "";
 }
 
@@ -57,33 +57,33 @@ export function nonceOf({ metadata }: KubernetesObject): string {
  * bookkeeping: an unreadable Delivery resets the baseline of its streams, as deleting it would.
  */
 export function fromDeliveryObject({ metadata, spec }: KubernetesObject): DeliveryDocument {
-  const fields = objectOf(spec);
-  const notification = objectOf(fields["notification"]);
+  const fields = toObject(spec);
+  const notification = toObject(fields["notification"]);
   const { streams } = fields;
   const document: DeliverySpec = {
     notification: {
       kind: notification["kind"] === "ClusterNotification" ? "ClusterNotification" : "Notification",
-      namespace: text(notification["namespace"]),
-      name: text(notification["name"]),
+      namespace: toText(notification["namespace"]),
+      name: toText(notification["name"]),
     },
-    destination: text(fields["destination"]),
-    shard: text(fields["shard"]),
-    part: number(fields["part"]),
-    pending: number(fields["pending"]),
-    failing: number(fields["failing"]),
-    abandoned: number(fields["abandoned"]),
-    streamCount: number(fields["streamCount"]),
-    lastSentTime: text(fields["lastSentTime"]),
-    lastError: text(fields["lastError"]),
+    destination: toText(fields["destination"]),
+    shard: toText(fields["shard"]),
+    part: toNumber(fields["part"]),
+    pending: toNumber(fields["pending"]),
+    failing: toNumber(fields["failing"]),
+    abandoned: toNumber(fields["abandoned"]),
+    streamCount: toNumber(fields["streamCount"]),
+    lastSentTime: toText(fields["lastSentTime"]),
+    lastError: toText(fields["lastError"]),
     streams: Array.isArray(streams) ? streams.filter((it) => typeof it === "string") : [],
   };
   return { namespace: metadata.namespace ?? "", name: metadata.name, spec: document };
 }
 
-function text(value: unknown): string {
+function toText(value: unknown): string {
   return typeof value === "string" ? value : "";
 }
 
-function number(value: unknown): number {
+function toNumber(value: unknown): number {
   return typeof value === "number" && Number.isFinite(value) ? value : 0;
 }

@@ -1,19 +1,19 @@
 import type { DeliveryDocument } from "../core/delivery/stream/delivery-document.ts";
-import type { DeliveryStore, SaveAnswer } from "../ports/ports.ts";
+import type { DeliveryStore, SaveResult } from "../ports/ports.ts";
 import type { KubernetesClient } from "./client.ts";
 import {
-  deliverySelector,
+  getShardSelector,
   fromDeliveryObject,
-  installationOf,
-  nonceOf,
-  othersSelector,
+  getInstallationId,
+  getWriteNonce,
+  getOtherShardsSelector,
   toDeliveryObject,
 } from "./delivery-object.ts";
 import type { Installation } from "./installation.ts";
 import { KubernetesError, asKubernetesError } from "./kubernetes-error.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { listEach } from "./list-each.ts";
-import { resourcePath } from "./resource-path.ts";
+import { toResourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 
 export interface KubernetesDeliveryStoreOptions {
@@ -30,15 +30,15 @@ interface Identity {
 }
 
 /** The facts that this process knows of one stored Delivery. */
-interface Known {
+interface CachedDelivery {
   /** "" if the Delivery does not exist, as far as this process knows. */
   resourceVersion: string;
   /** Nonces of our writes with an unknown outcome. They may still take effect, and must not count as conflicts then. */
-  readonly open: Set<string>;
+  readonly pendingNonces: Set<string>;
 }
 
 /** Several writes are open only while the API server is down. Above this limit, the oldest are forgotten. */
-const openWritesMax = 10;
+const pendingWritesMax = 10;
 
 /**
  * Stores Deliveries as objects of `deliveries.signalman.dev`. Each write names the version that it replaces, so no update is
@@ -47,7 +47,7 @@ const openWritesMax = 10;
  */
 export class KubernetesDeliveryStore implements DeliveryStore {
   readonly #options: KubernetesDeliveryStoreOptions;
-  readonly #known = new Map<string, Known>();
+  readonly #cache = new Map<string, CachedDelivery>();
 
   constructor(options: KubernetesDeliveryStoreOptions) {
     this.#options = options;
@@ -56,12 +56,12 @@ export class KubernetesDeliveryStore implements DeliveryStore {
   /** All Deliveries of the shard. Throws KubernetesError. */
   async load(signal: AbortSignal): Promise<readonly DeliveryDocument[]> {
     const { shard, installation } = this.#options;
-    const objects = await this.#list(deliverySelector(shard), signal);
-    this.#known.clear();
-    const documents = objects.map((object) => this.#learn(object));
+    const objects = await this.#list(getShardSelector(shard), signal);
+    this.#cache.clear();
+    const documents = objects.map((object) => this.#record(object));
     // A new shard belongs to the installation of the others.
     if (objects.length === 0) {
-      for (const other of await this.#list(othersSelector(shard), signal)) installation.learnFrom(other);
+      for (const other of await this.#list(getOtherShardsSelector(shard), signal)) installation.restoreFrom(other);
     }
     await this.#relabel(objects, signal);
     return documents;
@@ -72,14 +72,14 @@ export class KubernetesDeliveryStore implements DeliveryStore {
    * not hold up reporting: every save writes the id too.
    */
   async #relabel(objects: readonly KubernetesObject[], signal: AbortSignal): Promise<void> {
-    for (const object of objects.filter((it) => installationOf(it) !== this.#options.installation.id)) {
+    for (const object of objects.filter((it) => getInstallationId(it) !== this.#options.installation.id)) {
       const document = fromDeliveryObject(object);
-      const known = this.#knownOf(document);
+      const cached = this.#getCached(document);
       const nonce = this.#options.nonce();
       try {
-        this.#learn(await this.#write(document, { nonce, resourceVersion: known.resourceVersion }, signal));
+        this.#record(await this.#write(document, { nonce, resourceVersion: cached.resourceVersion }, signal));
       } catch {
-        this.#leaveOpen(known, nonce);
+        this.#addPendingNonce(cached, nonce);
         return;
       }
     }
@@ -87,7 +87,7 @@ export class KubernetesDeliveryStore implements DeliveryStore {
 
   /** Throws KubernetesError. */
   async loadOthers(signal: AbortSignal): Promise<readonly DeliveryDocument[]> {
-    return (await this.#list(othersSelector(this.#options.shard), signal)).map(fromDeliveryObject);
+    return (await this.#list(getOtherShardsSelector(this.#options.shard), signal)).map(fromDeliveryObject);
   }
 
   async #list(labelSelector: string, signal: AbortSignal): Promise<readonly KubernetesObject[]> {
@@ -97,40 +97,40 @@ export class KubernetesDeliveryStore implements DeliveryStore {
     return objects;
   }
 
-  async save(document: DeliveryDocument, signal: AbortSignal): Promise<SaveAnswer> {
-    const known = this.#knownOf(document);
+  async save(document: DeliveryDocument, signal: AbortSignal): Promise<SaveResult> {
+    const cached = this.#getCached(document);
     const nonce = this.#options.nonce();
     try {
-      this.#learn(await this.#write(document, { nonce, resourceVersion: known.resourceVersion }, signal));
+      this.#record(await this.#write(document, { nonce, resourceVersion: cached.resourceVersion }, signal));
       return { kind: "saved" };
     } catch (error) {
-      const refusal = asKubernetesError(error);
+      const apiError = asKubernetesError(error);
       // Nothing can be stored in a deleted namespace, so do not wait. The last messages about its GitRepos are sent from memory.
-      if (refusal.isNamespaceGone) return { kind: "saved" };
-      if (refusal.status === 409) return this.#settleConflict(document, refusal, signal);
-      if (refusal.status === 404) return this.#gone(document, known, refusal);
-      if (!refusal.isUnknown) return failed(refusal);
-      this.#leaveOpen(known, nonce);
-      return this.#settleUnknown(document, { nonce, refusal }, signal);
+      if (apiError.isNamespaceGone) return { kind: "saved" };
+      if (apiError.status === 409) return this.#handleConflict(document, apiError, signal);
+      if (apiError.status === 404) return this.#handleNotFound(document, cached, apiError);
+      if (!apiError.isOutcomeUnknown) return toFailedResult(apiError);
+      this.#addPendingNonce(cached, nonce);
+      return this.#handleUnknownOutcome(document, { nonce, apiError }, signal);
     }
   }
 
-  async remove(identity: Identity, signal: AbortSignal): Promise<SaveAnswer> {
-    const { resourceVersion } = this.#knownOf(identity);
+  async remove(identity: Identity, signal: AbortSignal): Promise<SaveResult> {
+    const { resourceVersion } = this.#getCached(identity);
     try {
       const preconditions = resourceVersion === "" ? {} : { preconditions: { resourceVersion } };
-      await this.#options.client.delete(resourcePath(resources.deliveries, identity), { signal, ...preconditions });
-      this.#known.delete(keyOf(identity));
+      await this.#options.client.delete(toResourcePath(resources.deliveries, identity), { signal, ...preconditions });
+      this.#cache.delete(getKey(identity));
       return { kind: "saved" };
     } catch (error) {
-      const refusal = asKubernetesError(error);
-      if (refusal.status !== 404 && refusal.status !== 409 && !refusal.isUnknown) return failed(refusal);
+      const apiError = asKubernetesError(error);
+      if (apiError.status !== 404 && apiError.status !== 409 && !apiError.isOutcomeUnknown) return toFailedResult(apiError);
       const stored = await this.#read(identity, signal);
       if (stored === "gone") return { kind: "saved" };
-      if (stored instanceof KubernetesError) return failed(stored);
-      if (refusal.status !== 409) return failed(refusal);
+      if (stored instanceof KubernetesError) return toFailedResult(stored);
+      if (apiError.status !== 409) return toFailedResult(apiError);
       const isOurs = this.#isOurs(stored);
-      const found = this.#learn(stored);
+      const found = this.#record(stored);
       return isOurs ? this.remove(identity, signal) : { kind: "conflict", stored: found };
     }
   }
@@ -143,95 +143,95 @@ export class KubernetesDeliveryStore implements DeliveryStore {
     const { client, installation } = this.#options;
     const { namespace, name } = document;
     const object = toDeliveryObject(document, { ...write, installation: installation.id });
-    const options = { signal, isMetadataEnough: true };
-    if (write.resourceVersion === "") return client.create(resourcePath(resources.deliveries, { namespace }), object, options);
-    return client.replace(resourcePath(resources.deliveries, { namespace, name }), object, options);
+    const options = { signal, isMetadataOnly: true };
+    if (write.resourceVersion === "") return client.create(toResourcePath(resources.deliveries, { namespace }), object, options);
+    return client.replace(toResourcePath(resources.deliveries, { namespace, name }), object, options);
   }
 
   /**
    * Handles a 409. If the conflicting write was our own, with a lost response, saves again on top of it. This happens at most
-   * once, because `#learn` clears the open writes.
+   * once, because `#record` clears the open writes.
    */
-  async #settleConflict(document: DeliveryDocument, refusal: KubernetesError, signal: AbortSignal): Promise<SaveAnswer> {
+  async #handleConflict(document: DeliveryDocument, apiError: KubernetesError, signal: AbortSignal): Promise<SaveResult> {
     const stored = await this.#read(document, signal);
     if (stored === "gone") return { kind: "conflict", stored: null };
-    if (stored instanceof KubernetesError) return failed(refusal);
+    if (stored instanceof KubernetesError) return toFailedResult(apiError);
     const isOurs = this.#isOurs(stored);
-    const found = this.#learn(stored);
+    const found = this.#record(stored);
     return isOurs ? this.save(document, signal) : { kind: "conflict", stored: found };
   }
 
   /** Handles a 404. For a replace, the Delivery was deleted. For a create, the CRD is missing. */
-  #gone(document: DeliveryDocument, known: Known, refusal: KubernetesError): SaveAnswer {
-    const wasThere = known.resourceVersion !== "";
-    this.#known.delete(keyOf(document));
-    if (wasThere) return { kind: "conflict", stored: null };
+  #handleNotFound(document: DeliveryDocument, cached: CachedDelivery, apiError: KubernetesError): SaveResult {
+    const didExist = cached.resourceVersion !== "";
+    this.#cache.delete(getKey(document));
+    if (didExist) return { kind: "conflict", stored: null };
     return {
       kind: "failed",
-      reason: `Delivery ${keyOf(document)} cannot be created: ${refusal.message}. Install Signalman's CRDs.`,
+      reason: `Delivery ${getKey(document)} cannot be created: ${apiError.message}. Install Signalman's CRDs.`,
     };
   }
 
-  async #settleUnknown(
+  async #handleUnknownOutcome(
     document: DeliveryDocument,
-    { nonce, refusal }: { nonce: string; refusal: KubernetesError },
+    { nonce, apiError }: { nonce: string; apiError: KubernetesError },
     signal: AbortSignal,
-  ): Promise<SaveAnswer> {
+  ): Promise<SaveResult> {
     const stored = await this.#read(document, signal);
-    if (typeof stored === "string" || stored instanceof KubernetesError) return failed(refusal);
-    const known = this.#knownOf(document);
-    if (nonceOf(stored) === nonce) {
-      this.#learn(stored);
+    if (typeof stored === "string" || stored instanceof KubernetesError) return toFailedResult(apiError);
+    const cached = this.#getCached(document);
+    if (getWriteNonce(stored) === nonce) {
+      this.#record(stored);
       return { kind: "saved" };
     }
-    const isUnchanged = stored.metadata.resourceVersion === known.resourceVersion;
-    if (isUnchanged || this.#isOurs(stored)) return failed(refusal);
-    return { kind: "conflict", stored: this.#learn(stored) };
+    const isUnchanged = stored.metadata.resourceVersion === cached.resourceVersion;
+    if (isUnchanged || this.#isOurs(stored)) return toFailedResult(apiError);
+    return { kind: "conflict", stored: this.#record(stored) };
   }
 
   /** Reads the stored object; "gone" forgets what we knew of it. */
   async #read(identity: Identity, signal: AbortSignal): Promise<KubernetesObject | "gone" | KubernetesError> {
     try {
-      return await this.#options.client.get(resourcePath(resources.deliveries, identity), { signal });
+      return await this.#options.client.get(toResourcePath(resources.deliveries, identity), { signal });
     } catch (error) {
-      const refusal = asKubernetesError(error);
-      if (refusal.status !== 404) return refusal;
-      this.#knownOf(identity).resourceVersion = "";
+      const apiError = asKubernetesError(error);
+      if (apiError.status !== 404) return apiError;
+      this.#getCached(identity).resourceVersion = "";
       return "gone";
     }
   }
 
   /** True if a write of ours took effect after we had given up on it. */
   #isOurs(stored: KubernetesObject): boolean {
-    const { open } = this.#knownOf({ namespace: stored.metadata.namespace ?? "", name: stored.metadata.name });
-    return open.has(nonceOf(stored));
+    const { pendingNonces } = this.#getCached({ namespace: stored.metadata.namespace ?? "", name: stored.metadata.name });
+    return pendingNonces.has(getWriteNonce(stored));
   }
 
-  #learn(object: KubernetesObject): DeliveryDocument {
-    this.#options.installation.learnFrom(object);
+  #record(object: KubernetesObject): DeliveryDocument {
+    this.#options.installation.restoreFrom(object);
     const document = fromDeliveryObject(object);
-    this.#known.set(keyOf(document), { resourceVersion: object.metadata.resourceVersion, open: new Set() });
+    this.#cache.set(getKey(document), { resourceVersion: object.metadata.resourceVersion, pendingNonces: new Set() });
     return document;
   }
 
-  #knownOf(identity: Identity): Known {
-    const key = keyOf(identity);
-    const known = this.#known.get(key) ?? { resourceVersion: "", open: new Set<string>() };
-    this.#known.set(key, known);
-    return known;
+  #getCached(identity: Identity): CachedDelivery {
+    const key = getKey(identity);
+    const cached = this.#cache.get(key) ?? { resourceVersion: "", pendingNonces: new Set<string>() };
+    this.#cache.set(key, cached);
+    return cached;
   }
 
-  #leaveOpen({ open }: Known, nonce: string): void {
-    open.add(nonce);
-    const [oldest] = open;
-    if (open.size > openWritesMax && oldest !== undefined) open.delete(oldest);
+  #addPendingNonce({ pendingNonces }: CachedDelivery, nonce: string): void {
+    pendingNonces.add(nonce);
+    const [oldest] = pendingNonces;
+    if (pendingNonces.size > pendingWritesMax && oldest !== undefined) pendingNonces.delete(oldest);
   }
 }
 
-function keyOf({ namespace, name }: Identity): string {
+function getKey({ namespace, name }: Identity): string {
   return `${namespace}/${name}`;
 }
 
-function failed({ code, message }: KubernetesError): SaveAnswer {
+function toFailedResult({ code, message }: KubernetesError): SaveResult {
   return { kind: "failed", reason: `${code}: ${message}` };
 }

@@ -1,4 +1,4 @@
-import { installationOf } from "./delivery-object.ts";
+import { getInstallationId } from "./delivery-object.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 
 /**
@@ -18,8 +18,8 @@ export class Installation {
   }
 
   /** Another cluster's id wins over this cluster's, because Signalman may have written Deliveries here before the restore. */
-  learnFrom(delivery: KubernetesObject): void {
-    const id = installationOf(delivery);
+  restoreFrom(delivery: KubernetesObject): void {
+    const id = getInstallationId(delivery);
     if (id !== this.#clusterUid) this.#restoredId ||= id;
   }
 }

@@ -34,7 +34,7 @@ export class KubernetesError extends Error {
   }
 
   /** True if the failed request may still have taken effect: there was no response, or a 5xx from a server or proxy. */
-  get isUnknown(): boolean {
+  get isOutcomeUnknown(): boolean {
     return this.status === 0 ? this.reason !== "NoCredentials" : this.status >= 500;
   }
 }
@@ -53,9 +53,9 @@ export function nullIfNotFound(error: unknown): null {
 export function asKubernetesError(error: unknown): KubernetesError {
   return error instanceof KubernetesError
     ? error
-    : new KubernetesError({ status: 0, reason: "Defect", message: messageOf(error) });
+    : new KubernetesError({ status: 0, reason: "Defect", message: toErrorMessage(error) });
 }
 
-export function messageOf(error: unknown): string {
+export function toErrorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

@@ -1,18 +1,18 @@
-import { objectNameOf, sourceKindOf } from "../core/fleet/helm-op.ts";
-import { forgetOldest } from "../core/git/forget-oldest.ts";
+import { getObjectName, getSourceKind } from "../core/fleet/helm-op.ts";
+import { evictOldest } from "../core/git/evict-oldest.ts";
 import type { NotificationIdentity } from "../core/notification/rule.ts";
-import { oneLine } from "../core/text/one-line.ts";
+import { toOneLine } from "../core/text/one-line.ts";
 import type { Clock } from "../clock/clock.ts";
-import { withoutSecrets } from "../secrets/without-secrets.ts";
+import { redactSecrets } from "../secrets/redact-secrets.ts";
 import type { KubernetesClient } from "./client.ts";
-import { resourcePath } from "./resource-path.ts";
+import { toResourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 
 /** events.k8s.io/v1 refuses longer notes. */
 const kubernetesEventNoteBytesMax = 1_024;
 /** The API server deletes events after an hour. An identical event is not written again before that. */
 const kubernetesEventRepeatMs = 3_600_000;
-const kubernetesEventsRememberedMax = 1_000;
+const eventsCachedMax = 1_000;
 
 /** Something about a Notification that `kubectl describe` should show. */
 export interface KubernetesEventInput {
@@ -56,14 +56,14 @@ export class KubernetesEvents {
   /** Never rejects. A recent duplicate is not written. */
   async write(input: KubernetesEventInput, signal: AbortSignal): Promise<"written" | "duplicate" | "failed"> {
     const { client, clock } = this.#options;
-    const note = cutToBytes(oneLine(withoutSecrets(input.note)), kubernetesEventNoteBytesMax);
+    const note = truncateToBytes(toOneLine(redactSecrets(input.note)), kubernetesEventNoteBytesMax);
     const key = JSON.stringify([input.uid, input.type, input.reason, note]);
     if (!this.#isNew(key, clock.now())) return "duplicate";
     // By Kubernetes convention, events of cluster-scoped objects go to the namespace "default".
     const namespace = (input.gitRepo ?? input.notification).namespace || "default";
     try {
-      const path = resourcePath(resources.kubernetesEvents, { namespace });
-      await client.create(path, this.#event(input, { namespace, note }), { signal });
+      const path = toResourcePath(resources.kubernetesEvents, { namespace });
+      await client.create(path, this.#buildEvent(input, { namespace, note }), { signal });
       return "written";
     } catch {
       this.#written.delete(key);
@@ -76,13 +76,13 @@ export class KubernetesEvents {
     if (before !== undefined && now - before < kubernetesEventRepeatMs) return false;
     this.#written.delete(key);
     this.#written.set(key, now);
-    forgetOldest(this.#written, kubernetesEventsRememberedMax);
+    evictOldest(this.#written, eventsCachedMax);
     return true;
   }
 
-  #event(input: KubernetesEventInput, { namespace, note }: { namespace: string; note: string }) {
+  #buildEvent(input: KubernetesEventInput, { namespace, note }: { namespace: string; note: string }) {
     const { type, reason, action } = input;
-    const regarding = regardingOf(input);
+    const regarding = buildRegarding(input);
     const { clock, instance, nonce } = this.#options;
     return {
       apiVersion: "events.k8s.io/v1",
@@ -102,15 +102,15 @@ export class KubernetesEvents {
   }
 }
 
-function regardingOf({ notification: { kind, namespace, name }, gitRepo, uid }: KubernetesEventInput) {
+function buildRegarding({ notification: { kind, namespace, name }, gitRepo, uid }: KubernetesEventInput) {
   if (gitRepo === undefined)
     return { apiVersion: "signalman.dev/v1alpha1", kind, name, uid, ...(namespace !== "" && { namespace }) };
-  const object = { kind: sourceKindOf(gitRepo.name), name: objectNameOf(gitRepo.name) };
+  const object = { kind: getSourceKind(gitRepo.name), name: getObjectName(gitRepo.name) };
   return { apiVersion: "fleet.cattle.io/v1alpha1", ...object, uid, namespace: gitRepo.namespace };
 }
 
 /** Truncates to `bytesMax` bytes of UTF-8 without splitting a character. A truncated string ends with "…". */
-function cutToBytes(text: string, bytesMax: number): string {
+function truncateToBytes(text: string, bytesMax: number): string {
   const bytes = Buffer.from(text);
   if (bytes.length <= bytesMax) return text;
   const ellipsis = "…";

@@ -24,6 +24,6 @@ export interface KubernetesMetadata {
 }
 
 /** Kubernetes' times have no fractions of a second. */
-export function isoSecond(ms: number): string {
+export function toKubernetesTime(ms: number): string {
   return `${new Date(ms).toISOString().slice(0, 19)}Z`;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isFree, type ObservedLease, observe } from "./lease-object.ts";
+import { isLeaseFree, type ObservedLease, observeLease } from "./lease-object.ts";
 
 const lease = {
   metadata: { name: "signalman", uid: "u", resourceVersion: "1" },
@@ -8,12 +8,12 @@ const lease = {
 
 /** Polls a deleted Lease every 2 s and returns when it is free. If `inVainMs` is set, every other poll fails after that time. */
 function freeAfterMs(answerMs: number, inVainMs = 0): number {
-  let observed: ObservedLease | null = observe(null, lease, { askedMs: 0, nowMs: 0 });
+  let observed: ObservedLease | null = observeLease(null, lease, { requestedMs: 0, nowMs: 0 });
   let nowMs = 0;
-  while (!isFree(observed, nowMs) && nowMs < 600_000) {
-    const askedMs = nowMs + 2_000 + (inVainMs === 0 ? 0 : inVainMs + 2_000);
-    nowMs = askedMs + answerMs;
-    observed = observe(observed, null, { askedMs, nowMs });
+  while (!isLeaseFree(observed, nowMs) && nowMs < 600_000) {
+    const requestedMs = nowMs + 2_000 + (inVainMs === 0 ? 0 : inVainMs + 2_000);
+    nowMs = requestedMs + answerMs;
+    observed = observeLease(observed, null, { requestedMs, nowMs });
   }
   return nowMs;
 }

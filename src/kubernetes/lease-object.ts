@@ -3,13 +3,13 @@ import type { KubernetesObject } from "./kubernetes-object.ts";
 /**
  * Two pauses between reads of the Lease plus one read that timed out. After a longer gap a replica may have missed a holder.
  */
-const leaseUnwatchedMs = 10_000;
+const readGapMaxMs = 10_000;
 
 /** The holder's `--agent-checkin-interval`, so that `status` and `explain` call the same clusters silent as its messages do. */
 export const checkinAnnotation = "signalman.dev/agent-checkin-interval-ms";
 
 /** There is one Lease for each shard, in Signalman's own namespace. */
-export function leaseNameOf(shard: string): string {
+export function getLeaseName(shard: string): string {
   return shard === "" ? "signalman" : `signalman-shard-${shard}`;
 }
 
@@ -35,42 +35,43 @@ export interface ObservedLease {
   readonly durationMs: number;
   readonly sinceMs: number;
   /** When we last read the Lease. */
-  readonly lookedMs: number;
+  readonly lastReadMs: number;
 }
 
 /** Stands for the resourceVersion of a Lease that was deleted. */
-const gone = "";
+const deletedVersion = "";
 
 /**
- * Updates our view of the Lease. `stored` was requested at `askedMs` and received at `nowMs`; null means that there is no Lease.
+ * Updates our view of the Lease. `stored` was requested at `requestedMs` and received at `nowMs`; null means that there is no
+ * Lease.
  *
  * A deleted Lease stays with its holder for its full duration, counted from when we found it missing. The holder does not know of
  * the deletion yet, and may have renewed since our last read. After a gap in our reads the count restarts, because another Lease
  * may have been created and deleted meanwhile.
  */
-export function observe(
+export function observeLease(
   before: ObservedLease | null,
   stored: LeaseObject | null,
-  { askedMs, nowMs }: { askedMs: number; nowMs: number },
+  { requestedMs, nowMs }: { requestedMs: number; nowMs: number },
 ): ObservedLease | null {
   if (stored === null) {
     if (before === null) return null;
     // A slow response does not count as a gap. Otherwise no replica could acquire the Lease while the API server is slow.
-    const isWatched = before.resourceVersion === gone && askedMs - before.lookedMs <= leaseUnwatchedMs;
-    return { ...before, resourceVersion: gone, sinceMs: isWatched ? before.sinceMs : nowMs, lookedMs: nowMs };
+    const isWatched = before.resourceVersion === deletedVersion && requestedMs - before.lastReadMs <= readGapMaxMs;
+    return { ...before, resourceVersion: deletedVersion, sinceMs: isWatched ? before.sinceMs : nowMs, lastReadMs: nowMs };
   }
   const { resourceVersion } = stored.metadata;
-  if (before?.resourceVersion === resourceVersion) return { ...before, lookedMs: nowMs };
+  if (before?.resourceVersion === resourceVersion) return { ...before, lastReadMs: nowMs };
   const { holderIdentity: holder = "", leaseDurationSeconds = 0 } = stored.spec ?? {};
-  return { resourceVersion, holder, durationMs: leaseDurationSeconds * 1_000, sinceMs: nowMs, lookedMs: nowMs };
+  return { resourceVersion, holder, durationMs: leaseDurationSeconds * 1_000, sinceMs: nowMs, lastReadMs: nowMs };
 }
 
 /** True if the Lease has no holder: it was released, or we saw no renewal for its whole duration. */
-export function isFree(observed: ObservedLease | null, nowMs: number): boolean {
+export function isLeaseFree(observed: ObservedLease | null, nowMs: number): boolean {
   return observed === null || observed.holder === "" || nowMs - observed.sinceMs >= observed.durationMs;
 }
 
-interface Holding {
+interface LeaseHolder {
   readonly namespace: string;
   readonly name: string;
   readonly identity: string;
@@ -80,8 +81,8 @@ interface Holding {
 }
 
 /** The lease as we want it: taken or renewed by us. Replaces exactly what was read. */
-export function leaseObject(stored: LeaseObject | null, holding: Holding): unknown {
-  const { namespace, name, identity, durationMs, nowMs, annotations } = holding;
+export function buildLeaseObject(stored: LeaseObject | null, holder: LeaseHolder): unknown {
+  const { namespace, name, identity, durationMs, nowMs, annotations } = holder;
   // MicroTime: six digits.
   const renewTime = new Date(nowMs).toISOString().replace("Z", "000Z");
   const before = stored?.spec ?? {};

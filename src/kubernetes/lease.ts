@@ -1,10 +1,10 @@
 import type { Clock } from "../clock/clock.ts";
 import type { KubernetesClient } from "./client.ts";
 import { Deadline } from "../clock/deadline.ts";
-import { KubernetesError, hasStatus, messageOf, nullIfNotFound } from "./kubernetes-error.ts";
-import { isFree, type LeaseObject, leaseObject, type ObservedLease, observe } from "./lease-object.ts";
+import { KubernetesError, hasStatus, toErrorMessage, nullIfNotFound } from "./kubernetes-error.ts";
+import { isLeaseFree, type LeaseObject, buildLeaseObject, type ObservedLease, observeLease } from "./lease-object.ts";
 import { pause } from "../clock/pause.ts";
-import { resourcePath } from "./resource-path.ts";
+import { toResourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 
 /**
@@ -75,14 +75,14 @@ export class Lease {
   /** `#heldUntilMs` in wall-clock time. */
   #heldUntilDateMs = 0;
   #cancelExpiry: () => void = () => {};
-  #trouble = "";
+  #lastProblemCode = "";
   #isKnown = false;
 
   /** Joins the election immediately. */
   constructor(options: LeaseOptions) {
     this.#options = options;
     this.#durations = options.durations ?? defaultDurations;
-    this.#path = resourcePath(resources.leases, options);
+    this.#path = toResourcePath(resources.leases, options);
     this.#ended = this.#run();
   }
 
@@ -112,7 +112,7 @@ export class Lease {
    */
   assertHeld(): void {
     if (this.isHeld) return;
-    this.#lose();
+    this.#stepDown();
     throw new Error(`this replica does not hold the Lease ${this.#options.namespace}/${this.#options.name}, so it sends nothing`);
   }
 
@@ -120,7 +120,7 @@ export class Lease {
   async stop(): Promise<void> {
     const wasHeld = this.isHeld;
     this.#stopping.abort();
-    this.#lose();
+    this.#stepDown();
     await this.#ended;
     if (wasHeld) await this.#release();
   }
@@ -129,68 +129,75 @@ export class Lease {
     const { clock, random } = this.#options;
     const { signal } = this.#stopping;
     while (!signal.aborted) {
-      await this.#round();
+      await this.#runRound();
       // Jitter keeps two waiting replicas from colliding in every round.
       await pause({ clock, ms: this.#durations.retryMs * (1 + random() * 0.2), signal });
     }
   }
 
   /** Reads the Lease, and acquires or renews it if that is allowed. Never rejects. */
-  async #round(): Promise<void> {
+  async #runRound(): Promise<void> {
     const { clock } = this.#options;
-    const afterMs = this.#roundMs();
+    const afterMs = this.#getRoundTimeoutMs();
     const deadline = new Deadline({ clock, parent: this.#stopping.signal, afterMs });
     try {
       // The holder renews without reading first. On a conflict it reads at once: an aborted renewal may have taken effect.
-      const isWritten = this.isHeld && this.#stored !== null && (await this.#take(deadline.signal));
-      if (!isWritten) await this.#look(deadline.signal);
+      const isWritten = this.isHeld && this.#stored !== null && (await this.#acquireOrRenew(deadline.signal));
+      if (!isWritten) await this.#readAndAcquire(deadline.signal);
       this.#isKnown = true;
-      this.#trouble = "";
+      this.#lastProblemCode = "";
     } catch (error) {
-      this.#report(deadline.isOver ? new Error(`no response within ${afterMs} ms`) : error);
+      this.#report(deadline.isExpired ? new Error(`no response within ${afterMs} ms`) : error);
     } finally {
       deadline.release();
     }
   }
 
-  async #look(signal: AbortSignal): Promise<void> {
-    const askedMs = this.#options.clock.now();
-    this.#see(await this.#read(signal), askedMs);
+  async #readAndAcquire(signal: AbortSignal): Promise<void> {
+    const requestedMs = this.#options.clock.now();
+    this.#observe(await this.#read(signal), requestedMs);
     // A deleted Lease may have had another holder since our term ended.
     const isOurs = this.#observed?.holder === this.#options.identity && (this.#stored !== null || this.isHeld);
-    if (isOurs || isFree(this.#observed, this.#options.clock.now())) await this.#take(signal);
-    else this.#lose();
+    if (isOurs || isLeaseFree(this.#observed, this.#options.clock.now())) await this.#acquireOrRenew(signal);
+    else this.#stepDown();
   }
 
   /** A round gets half of the renew deadline. If a connection hangs, there is time to retry on another. */
-  #roundMs(): number {
-    const leftMs = this.#heldUntilMs - this.#options.clock.now();
+  #getRoundTimeoutMs(): number {
+    const remainingMs = this.#heldUntilMs - this.#options.clock.now();
     const halfMs = this.#durations.renewDeadlineMs / 2;
-    return this.#held !== null && leftMs > 0 ? Math.min(leftMs, halfMs) : halfMs;
+    return this.#held !== null && remainingMs > 0 ? Math.min(remainingMs, halfMs) : halfMs;
   }
 
   async #read(signal: AbortSignal): Promise<LeaseObject | null> {
     return (await this.#options.client.get(this.#path, { signal }).catch(nullIfNotFound)) as LeaseObject | null;
   }
 
-  #see(stored: LeaseObject | null, askedMs: number): void {
+  #observe(stored: LeaseObject | null, requestedMs: number): void {
     this.#stored = stored;
-    this.#observed = observe(this.#observed, stored, { askedMs, nowMs: this.#options.clock.now() });
+    this.#observed = observeLease(this.#observed, stored, { requestedMs, nowMs: this.#options.clock.now() });
   }
 
   /** Returns false on a conflict: another replica was faster, or the Lease was edited. */
-  async #take(signal: AbortSignal): Promise<boolean> {
+  async #acquireOrRenew(signal: AbortSignal): Promise<boolean> {
     const { client, clock, namespace, name, identity, annotations } = this.#options;
     const stored = this.#stored;
     const sentMs = clock.now();
     const nowMs = this.#dateMs();
-    const wanted = leaseObject(stored, { namespace, name, identity, annotations, durationMs: this.#durations.durationMs, nowMs });
+    const desired = buildLeaseObject(stored, {
+      namespace,
+      name,
+      identity,
+      annotations,
+      durationMs: this.#durations.durationMs,
+      nowMs,
+    });
     try {
       const written =
         stored === null
-          ? await client.create(resourcePath(resources.leases, { namespace }), wanted, { signal })
-          : await client.replace(this.#path, wanted, { signal });
-      this.#see(written as LeaseObject, sentMs);
+          ? await client.create(toResourcePath(resources.leases, { namespace }), desired, { signal })
+          : await client.replace(this.#path, desired, { signal });
+      this.#observe(written as LeaseObject, sentMs);
       this.#hold({ sentMs, sentDateMs: nowMs });
       return true;
     } catch (error) {
@@ -210,17 +217,17 @@ export class Lease {
     const untilMs = sentMs + this.#durations.renewDeadlineMs;
     if (this.#stopping.signal.aborted || clock.now() >= untilMs) return;
     // A Lease that expired while the request was in flight is lost, even if its timer has not run yet.
-    if (!this.isHeld) this.#lose();
+    if (!this.isHeld) this.#stepDown();
     this.#heldUntilMs = untilMs;
     this.#heldUntilDateMs = sentDateMs + this.#durations.renewDeadlineMs;
     this.#cancelExpiry();
-    this.#cancelExpiry = clock.wakeAt(untilMs, () => this.#lose());
+    this.#cancelExpiry = clock.wakeAt(untilMs, () => this.#stepDown());
     if (this.#held !== null) return;
     this.#held = new AbortController();
     onAcquired(this.#held.signal);
   }
 
-  #lose(): void {
+  #stepDown(): void {
     this.#cancelExpiry();
     this.#heldUntilMs = 0;
     const held = this.#held;
@@ -244,9 +251,10 @@ export class Lease {
   }
 
   #report(error: unknown): void {
-    const { code, message } = error instanceof KubernetesError ? error : { code: "LeaseNotReached", message: messageOf(error) };
-    if (code === this.#trouble || this.#stopping.signal.aborted) return;
-    this.#trouble = code;
+    const { code, message } =
+      error instanceof KubernetesError ? error : { code: "LeaseNotReached", message: toErrorMessage(error) };
+    if (code === this.#lastProblemCode || this.#stopping.signal.aborted) return;
+    this.#lastProblemCode = code;
     this.#options.onProblem({ code, message: `Lease ${this.#options.namespace}/${this.#options.name}: ${message}` });
   }
 }

@@ -1,4 +1,4 @@
-import { BoundedText } from "./bounded-text.ts";
+import { BoundedTextBuffer } from "./bounded-text.ts";
 
 const newline = 0x0a;
 
@@ -15,11 +15,11 @@ export interface LineDecoderOptions {
  */
 export class LineDecoder {
   readonly #onLine: (line: string) => void;
-  readonly #line: BoundedText;
+  readonly #line: BoundedTextBuffer;
 
   constructor({ lineBytesMax, onLine, onOversized }: LineDecoderOptions) {
     this.#onLine = onLine;
-    this.#line = new BoundedText(lineBytesMax, onOversized);
+    this.#line = new BoundedTextBuffer(lineBytesMax, onOversized);
   }
 
   push(chunk: Buffer): void {

@@ -1,4 +1,4 @@
-import { BoundedText } from "./bounded-text.ts";
+import { BoundedTextBuffer } from "./bounded-text.ts";
 
 const quote = 0x22;
 const backslash = 0x5c;
@@ -26,7 +26,7 @@ const itemDepth = 3;
 export class ListDecoder {
   readonly #onItem: (json: string) => void;
   readonly #envelope: Buffer[] = [];
-  readonly #item: BoundedText;
+  readonly #item: BoundedTextBuffer;
   #depth = 0;
   #isInString = false;
   #isEscaped = false;
@@ -35,26 +35,26 @@ export class ListDecoder {
 
   constructor({ itemBytesMax, onItem, onOversized }: ListDecoderOptions) {
     this.#onItem = onItem;
-    this.#item = new BoundedText(itemBytesMax, onOversized);
+    this.#item = new BoundedTextBuffer(itemBytesMax, onOversized);
   }
 
   push(chunk: Buffer): void {
     const { length } = chunk;
     let from = 0;
-    let index = this.#isInString ? this.#endOfString(chunk, 0) : 0;
+    let index = this.#isInString ? this.#skipString(chunk, 0) : 0;
     while (index < length) {
       const byte = chunk[index];
       index += 1;
       if (byte === quote) {
         this.#isInString = true;
-        index = this.#endOfString(chunk, index);
+        index = this.#skipString(chunk, index);
       } else if (byte === openBrace || byte === openBracket) {
-        if (this.#open(byte)) from = this.#startOf(chunk, { from, index });
+        if (this.#open(byte)) from = this.#beginPart(chunk, { from, index });
       } else if ((byte === closeBrace || byte === closeBracket) && this.#close()) {
-        from = this.#endOf(chunk, { from, index });
+        from = this.#endPart(chunk, { from, index });
       }
     }
-    this.#keep(chunk.subarray(from));
+    this.#buffer(chunk.subarray(from));
   }
 
   /** The list without its items. Throws a SyntaxError if the document is truncated or is not JSON. */
@@ -63,7 +63,7 @@ export class ListDecoder {
   }
 
   /** Returns the index after the closing quote, or the chunk's end. This is the hot loop, so it reads only local variables. */
-  #endOfString(chunk: Buffer, start: number): number {
+  #skipString(chunk: Buffer, start: number): number {
     const { length } = chunk;
     let index = this.#isEscaped ? start + 1 : start;
     this.#isEscaped = false;
@@ -97,13 +97,13 @@ export class ListDecoder {
   }
 
   /** Cuts before an item's brace, or behind the bracket of `items`; returns where the new part begins. */
-  #startOf(chunk: Buffer, { from, index }: { from: number; index: number }): number {
+  #beginPart(chunk: Buffer, { from, index }: { from: number; index: number }): number {
     if (this.#depth === itemDepth) return index - 1;
     this.#envelope.push(chunk.subarray(from, index));
     return index;
   }
 
-  #endOf(chunk: Buffer, { from, index }: { from: number; index: number }): number {
+  #endPart(chunk: Buffer, { from, index }: { from: number; index: number }): number {
     if (this.#depth === itemDepth - 2) {
       this.#isInItems = false;
       return index - 1;
@@ -113,7 +113,7 @@ export class ListDecoder {
     return index;
   }
 
-  #keep(part: Buffer): void {
+  #buffer(part: Buffer): void {
     if (part.length === 0) return;
     if (!this.#isInItems) this.#envelope.push(part);
     else if (this.#depth >= itemDepth) this.#item.add(part);

@@ -1,7 +1,7 @@
 import { limits } from "../core/limits.ts";
 import type { KubernetesClient, ListOptions } from "./client.ts";
 import { KubernetesError, hasStatus } from "./kubernetes-error.ts";
-import { type KubernetesResource, resourcePath } from "./resource-path.ts";
+import { type KubernetesResource, toResourcePath } from "./resource-path.ts";
 
 interface Collection {
   readonly resource: KubernetesResource;
@@ -23,7 +23,7 @@ export async function listEach(
 ): Promise<void> {
   const query = { limit: limits.kubernetesPageItemsMax, ...(labelSelector !== undefined && { labelSelector }) };
   try {
-    await listPages(client, resourcePath(resource, { namespace }), { signal, query, onItem });
+    await listPages(client, toResourcePath(resource, { namespace }), { signal, query, onItem });
   } catch (error) {
     throw asKindMissing(error, resource);
   }
@@ -39,13 +39,13 @@ export async function listPages(client: KubernetesClient, path: string, options:
 }
 
 /** Requests one object. Throws like `listEach` if the collection is forbidden or does not exist. */
-export async function tryList(
+export async function probeList(
   client: Pick<KubernetesClient, "list">,
   { namespace = "", ...resource }: KubernetesResource & Pick<Collection, "namespace">,
   signal: AbortSignal,
 ): Promise<void> {
   try {
-    await client.list(resourcePath(resource, { namespace }), { signal, query: { limit: 1 }, onItem: () => {} });
+    await client.list(toResourcePath(resource, { namespace }), { signal, query: { limit: 1 }, onItem: () => {} });
   } catch (error) {
     throw asKindMissing(error, resource);
   }

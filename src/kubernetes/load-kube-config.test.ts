@@ -30,7 +30,7 @@ const program = (load: string) => `
 `;
 
 test("kubeconfigs are read without the models of Kubernetes' APIs", () => {
-  const ours = 'return (await import("./src/kubernetes/load-kube-config.ts")).loadKubeConfig();';
+  const ours = 'return (await import("./src/kubernetes/load-kube-config.ts")).importKubeConfigClass();';
   expect(evaluate(program(ours))).toEqual(["https://api.example.com", "none"]);
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { KubernetesError } from "./kubernetes-error.ts";
-import { missingKinds } from "./missing-kinds.ts";
+import { findMissingKinds } from "./missing-kinds.ts";
 
 test.each([
   [404, ["HelmOp"]],
@@ -12,5 +12,5 @@ test.each([
   const list = async () => {
     throw new KubernetesError({ status, reason: "Refused", message: "no" });
   };
-  expect([...(await missingKinds({ list }, new AbortController().signal)).keys()]).toEqual(missing);
+  expect([...(await findMissingKinds({ list }, new AbortController().signal)).keys()]).toEqual(missing);
 });

@@ -13,7 +13,7 @@ let good: NotificationReport = {
   uid: "uid",
   generation: 3,
   problems: [],
-  isRefused: false,
+  isRejected: false,
   failing: null,
   streams: { total: 12, pending: 0, failing: 0 },
   lastSentMs: Date.UTC(2026, 10, 23, 11, 59, 59, 999),
@@ -22,7 +22,7 @@ let good: NotificationReport = {
 let bad: NotificationReport = {
   ...good,
   generation: 4,
-  isRefused: true,
+  isRejected: true,
   problems: [
     { code: "UnknownField", path: ["spec", "destinations", 0, "webhook", "ulr"], message: 'unknown field; did you mean "url"?' },
     { code: "MissingField", path: ["spec"], message: "destinations is missing" },
@@ -227,7 +227,7 @@ describe("a Notification's status", () => {
 describe("the last valid spec", () => {
   test("is named by Ready after an invalid edit, while Delivering describes its messages", async () => {
     const writer = newWriter();
-    const edited = { ...bad, isRefused: false, lastValid: saved(3) };
+    const edited = { ...bad, isRejected: false, lastValid: saved(3) };
     await writer.write({ ...edited, fallback: { problems: [] } }, signal);
     expect(status()).toMatchObject({ observedGeneration: 4, lastValid: saved(3) });
     const message = expect.stringMatching(/^Generation 3 stays in effect. spec.destinations/);

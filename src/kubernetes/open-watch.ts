@@ -1,5 +1,5 @@
 import type { Clock } from "../clock/clock.ts";
-import type { Query } from "./client.ts";
+import type { KubernetesQuery } from "./client.ts";
 import { Deadline } from "../clock/deadline.ts";
 
 /** The range of a watch's random server-side timeout, so that watches do not reconnect together (client-go: 5 to 10 min). */
@@ -24,28 +24,28 @@ export interface OpenWatchOptions {
  */
 export class OpenWatch {
   /** Why the watch ended: "server", unless this class ended it. */
-  end: "server" | "silent" | "due" | "reopened" = "server";
+  endReason: "server" | "silent" | "due" | "reopened" = "server";
   readonly openedMs: number;
   /** The query parameters of the watch request. */
-  readonly query: Query;
+  readonly query: KubernetesQuery;
   readonly #clock: Clock;
   readonly #deadline: Deadline;
   readonly #idleMs: number;
   readonly #cancelEnd: () => void;
   #lastDataMs: number;
-  #isAnswered = false;
+  #hasResponse = false;
   #cancelIdle: () => void = () => {};
 
   constructor({ clock, random, parent, endMs }: OpenWatchOptions) {
-    const between = (min: number, max: number) => min + random() * (max - min);
+    const randomBetween = (min: number, max: number) => min + random() * (max - min);
     this.#clock = clock;
     this.openedMs = clock.now();
     this.#lastDataMs = this.openedMs;
-    this.#idleMs = between(watchIdleMinMs, watchIdleMaxMs);
+    this.#idleMs = randomBetween(watchIdleMinMs, watchIdleMaxMs);
     this.#deadline = new Deadline({ clock, parent, afterMs: Infinity });
     this.query = {
       allowWatchBookmarks: true,
-      timeoutSeconds: Math.round(between(watchLifeMinMs, watchLifeMaxMs) / 1_000),
+      timeoutSeconds: Math.round(randomBetween(watchLifeMinMs, watchLifeMaxMs) / 1_000),
     };
     this.#cancelEnd = clock.wakeAt(endMs, () => this.#finish("due"));
     this.#checkIdle();
@@ -63,12 +63,12 @@ export class OpenWatch {
   /** Records that the connection is alive. Must be cheap, because it is called for each chunk. */
   markAlive(): void {
     this.#lastDataMs = this.#clock.now();
-    this.#isAnswered = true;
+    this.#hasResponse = true;
   }
 
   /** Ends the watch so that another follows at once. A slow server is given the time to answer first. */
   reopen(): void {
-    if (this.#isAnswered) this.#finish("reopened");
+    if (this.#hasResponse) this.#finish("reopened");
   }
 
   release(): void {
@@ -83,9 +83,9 @@ export class OpenWatch {
     else this.#cancelIdle = this.#clock.wakeAt(dueMs, () => this.#checkIdle());
   }
 
-  #finish(end: OpenWatch["end"]): void {
+  #finish(reason: OpenWatch["endReason"]): void {
     if (this.signal.aborted) return;
-    this.end = end;
+    this.endReason = reason;
     this.#deadline.expire();
   }
 }

@@ -1,10 +1,10 @@
 import { gzipSync } from "node:zlib";
 import * as z from "zod";
 import type { Shape } from "../core/delivery/storage/shape.ts";
-import type { PlacedCluster } from "../core/message/history/placement.ts";
+import type { HistoryCluster } from "../core/message/history/placement.ts";
 import type { BundleHistory, PastRollout } from "../core/history/rollout-history.ts";
-import { gunzipped } from "./packed-cells.ts";
-import { rolloutsAsJson, rolloutsOfJson } from "./packed-rollouts.ts";
+import { gunzipText } from "./packed-cells.ts";
+import { serializeRollouts, deserializeRollouts } from "./packed-rollouts.ts";
 import { bundleNamesSchema, rolloutHistorySpecSchema } from "./rollout-history-schema.ts";
 
 /*
@@ -17,7 +17,7 @@ const packedLengthMax = 700_000;
 const unpackedBytesMax = 16_777_216;
 
 const {
-  clusters: placedClusters,
+  clusters: clustersSchema,
   stamp,
   hasOwnValues,
   knownSinceMs,
@@ -27,7 +27,7 @@ const {
   rollouts,
 } = rolloutHistorySpecSchema.shape;
 const packedSchema = z.tuple([
-  placedClusters.unwrap(),
+  clustersSchema.unwrap(),
   z.array(
     z.object({
       stamp,
@@ -46,29 +46,33 @@ const packedSchema = z.tuple([
 ]);
 
 /** undefined if they do not fit. Readers then say that the bundles are not listed. */
-export function packBundles(bundles: readonly BundleHistory[]): string | undefined {
-  const places = new Map<string, number>();
-  const placeOf = (cluster: PlacedCluster) => {
+export function packBundleHistories(bundles: readonly BundleHistory[]): string | undefined {
+  const clusterIndexes = new Map<string, number>();
+  const getClusterIndex = (cluster: HistoryCluster) => {
     const json = JSON.stringify(cluster);
-    return places.get(json) ?? places.set(json, places.size).size - 1;
+    return clusterIndexes.get(json) ?? clusterIndexes.set(json, clusterIndexes.size).size - 1;
   };
-  const rows = bundles.map((it) => ({ ...it, clusters: it.clusters?.map(placeOf), rollouts: rolloutsAsJson(it.rollouts) }));
-  const json = Buffer.from(`[[${[...places.keys()].join()}],${JSON.stringify(rows)}]`);
+  const rows = bundles.map((it) => ({
+    ...it,
+    clusters: it.clusters?.map(getClusterIndex),
+    rollouts: serializeRollouts(it.rollouts),
+  }));
+  const json = Buffer.from(`[[${[...clusterIndexes.keys()].join()}],${JSON.stringify(rows)}]`);
   const packed = gzipSync(json).toString("base64");
   return json.length <= unpackedBytesMax && packed.length <= packedLengthMax ? packed : undefined;
 }
 
-/** undefined if the text is not one of `packBundles`, for example after a manual edit. */
-export function unpackBundles(packed: string): readonly BundleHistory[] | undefined {
+/** undefined if the text is not one of `packBundleHistories`, for example after a manual edit. */
+export function unpackBundleHistories(packed: string): readonly BundleHistory[] | undefined {
   try {
-    const [clusters, rows] = packedSchema.parse(JSON.parse(gunzipped(packed, unpackedBytesMax)));
+    const [clusters, rows] = packedSchema.parse(JSON.parse(gunzipText(packed, unpackedBytesMax)));
     return rows.map(({ rollouts: json, ...fields }) => {
       let rollouts: readonly PastRollout[] | undefined;
       return {
         ...fields,
         clusters: fields.clusters?.flatMap((it) => clusters[it] ?? []),
         get rollouts() {
-          return (rollouts ??= rolloutsOfJson(json).rollouts);
+          return (rollouts ??= deserializeRollouts(json).rollouts);
         },
       };
     });

@@ -2,17 +2,17 @@ import { gzipSync } from "node:zlib";
 import { storedPlaces } from "../core/delivery/storage/stored-named-apps.ts";
 import { isSameValue } from "../core/fleet/same-record.ts";
 import { type Version, versionKinds } from "../core/fleet/version.ts";
-import { rereadSentence, rereadWholeError } from "../core/former/error-texts.ts";
+import { sanitizeLegacySentence, sanitizeLegacyFullError } from "../core/legacy/error-texts.ts";
 import {
   type LastChange,
   type PastPullRequest,
   type PastPush,
   type PastRollout,
-  outcomes,
+  rolloutOutcomes,
 } from "../core/history/rollout-history.ts";
-import type { BundleChange, Changes } from "../core/verdict/bundles/bundle-changes.ts";
-import { type Row, count, gunzipped, optional, refuse, row, text } from "./packed-cells.ts";
-import { rareFieldsSchema, storedTakenAway } from "./rollout-history-schema.ts";
+import type { BundleChange, RolloutChanges } from "../core/verdict/bundles/bundle-changes.ts";
+import { type PackedRow, asCount, gunzipText, readOptional, throwInvalidCell, asRow, asText } from "./packed-cells.ts";
+import { rareFieldsSchema, toStoredTakenAway } from "./rollout-history-schema.ts";
 
 /*
  * The text of `spec.rollouts` is the JSON `[stems, rows, errorsRead]`, compressed with gzip, in base64. A search for a pull request may
@@ -20,66 +20,71 @@ import { rareFieldsSchema, storedTakenAway } from "./rollout-history-schema.ts";
  * its row, or among the rare fields, so that an earlier version can still read the rest.
  */
 
-/** Far above what Signalman writes (core/history/bounded.ts). A small text must not unpack to any size. */
+/** Far above what Signalman writes (core/history/trim-history.ts). A small text must not unpack to any size. */
 const unpackedBytesMax = 4_194_304;
 
 export function packRollouts(rollouts: readonly PastRollout[]): string {
-  return gzipSync(rolloutsAsJson(rollouts)).toString("base64");
+  return gzipSync(serializeRollouts(rollouts)).toString("base64");
 }
 
-export function rolloutsAsJson(rollouts: readonly PastRollout[]): string {
-  const stems: string[] = [];
+export function serializeRollouts(rollouts: readonly PastRollout[]): string {
+  const urlPrefixes: string[] = [];
   // An address that has the expected end is stored as the place of its beginning among the stems.
-  const address = (url: string, end: string) => {
-    if (!url.endsWith(end)) return url;
-    const stem = url.slice(0, url.length - end.length);
-    return stems.includes(stem) ? stems.indexOf(stem) : stems.push(stem) - 1;
+  const packUrl = (url: string, suffix: string) => {
+    if (!url.endsWith(suffix)) return url;
+    const prefix = url.slice(0, url.length - suffix.length);
+    return urlPrefixes.includes(prefix) ? urlPrefixes.indexOf(prefix) : urlPrefixes.push(prefix) - 1;
   };
-  const rows = rollouts.map((rollout, index): Row => {
-    const { commit, title, author, commitUrl, compareUrl, outcome, startedMs, endedMs, deployedMs, ...more } = rollout;
-    const { pullRequests, changes, takenAway, pushes, lastChange, versions, ...others } = more;
-    const rare = { ...others, ...(takenAway.length > 0 && { takenAway: takenAway.map(storedTakenAway) }) };
+  const rows = rollouts.map((rollout, index): PackedRow => {
+    const { commit, title, author, commitUrl, compareUrl, outcome, startedMs, endedMs, deployedMs, ...rest } = rollout;
+    const { pullRequests, changes, takenAway, pushes, lastChange, versions, ...others } = rest;
+    const rare = { ...others, ...(takenAway.length > 0 && { takenAway: takenAway.map(toStoredTakenAway) }) };
     const listed = pullRequests.map((it) => {
       return [
         it.number,
         it.title,
-        address(it.url, String(it.number)),
+        packUrl(it.url, String(it.number)),
         it.mergeCommit === commit ? null : it.mergeCommit,
         it.author,
         it.mergedMs,
       ];
     });
-    const addresses = [address(commitUrl, commit), address(compareUrl, `${rollouts[index + 1]?.commit}...${commit}`)];
+    const urls = [packUrl(commitUrl, commit), packUrl(compareUrl, `${rollouts[index + 1]?.commit}...${commit}`)];
     const row = [
       commit,
       title,
       author,
-      ...addresses,
+      ...urls,
       outcome,
       startedMs,
       endedMs,
       deployedMs,
       listed,
-      changes && changesRow(changes),
+      changes && toChangesRow(changes),
     ];
-    const pushRow = (it: PastPush) => [it.commit === commit ? null : it.commit, it.title, it.author, address(it.url, it.commit)];
+    const toPushRow = (it: PastPush) => [
+      it.commit === commit ? null : it.commit,
+      it.title,
+      it.author,
+      packUrl(it.url, it.commit),
+    ];
     // The last change is nearly always among the rollout's own landings, and is then stored as its place there.
-    const place = landingsOf(rollout).findIndex((it) => isSameValue(it, lastChange));
-    const last = place === -1 ? lastChange && [...pushRow(lastChange), lastChange.number] : place;
-    return [...row, rare, pushes?.map(pushRow), last, versions?.map((it) => [it.kind, it.name, it.version, ...flagCell(it)])];
+    const landingIndex = listLandings(rollout).findIndex((it) => isSameValue(it, lastChange));
+    const last = landingIndex === -1 ? lastChange && [...toPushRow(lastChange), lastChange.number] : landingIndex;
+    return [...row, rare, pushes?.map(toPushRow), last, versions?.map((it) => [it.kind, it.name, it.version, ...toFlagCell(it)])];
   });
-  return JSON.stringify([stems, rows, true]);
+  return JSON.stringify([urlPrefixes, rows, true]);
 }
 
-function flagCell({ isSetInValues }: Pick<Version, "isSetInValues">): Row {
+function toFlagCell({ isSetInValues }: Pick<Version, "isSetInValues">): PackedRow {
   return isSetInValues === true ? [true] : [];
 }
 
-function flagIn(cells: Row): Pick<Version, "isSetInValues"> {
+function readFlag(cells: PackedRow): Pick<Version, "isSetInValues"> {
   return cells[3] === true ? { isSetInValues: true } : {};
 }
 
-function landingsOf({ pullRequests, pushes = [] }: Pick<PastRollout, "pullRequests" | "pushes">): readonly LastChange[] {
+function listLandings({ pullRequests, pushes = [] }: Pick<PastRollout, "pullRequests" | "pushes">): readonly LastChange[] {
   const merged = pullRequests.map(({ number, mergeCommit, title, author = "", url }) => ({
     number,
     commit: mergeCommit,
@@ -90,133 +95,140 @@ function landingsOf({ pullRequests, pushes = [] }: Pick<PastRollout, "pullReques
   return [...merged, ...pushes];
 }
 
-function changesRow({ addedCount, changedCount, removedCount, added, changed, removed }: Changes): Row {
-  const bundleRow = ({ name, chartVersion, images, sources, keepsResources, app, places }: BundleChange) => [
+function toChangesRow({ addedCount, changedCount, removedCount, added, changed, removed }: RolloutChanges): PackedRow {
+  const toBundleRow = ({ name, chartVersion, images, sources, keepsResources, app, places }: BundleChange) => [
     name,
     chartVersion && [chartVersion.before, chartVersion.after],
     sources?.map((it) => [it.name, it.before, it.after]),
     keepsResources,
-    images?.map((it) => [it.name, it.before, it.after, ...flagCell(it)]),
+    images?.map((it) => [it.name, it.before, it.after, ...toFlagCell(it)]),
     app && [app.name, app.stage],
     ...(places === undefined ? [] : [places]),
   ];
-  return [addedCount, changedCount, removedCount, added.map(bundleRow), changed.map(bundleRow), removed.map(bundleRow)];
+  return [addedCount, changedCount, removedCount, added.map(toBundleRow), changed.map(toBundleRow), removed.map(toBundleRow)];
 }
 
-export interface Unpacked {
+export interface UnpackedRollouts {
   readonly rollouts: readonly PastRollout[];
   /** False if an earlier version wrote the history, with errors as Fleet wrote them. */
   readonly errorsRead: boolean;
 }
 
 /** Returns no rollouts if the text is not one of `packRollouts`, for example after a manual edit. */
-export function unpackRollouts(packed: string): Unpacked {
-  return rolloutsOfJson(gunzipped(packed, unpackedBytesMax));
+export function unpackRollouts(packed: string): UnpackedRollouts {
+  return deserializeRollouts(gunzipText(packed, unpackedBytesMax));
 }
 
-export function rolloutsOfJson(json: string): Unpacked {
+export function deserializeRollouts(json: string): UnpackedRollouts {
   try {
-    const [stems, all, errorsRead] = row(JSON.parse(json));
-    const address = (value: unknown, end: string) => (typeof value === "number" ? text(row(stems)[value]) + end : text(value));
-    const rollouts = row(all).map((it, index, rows) =>
-      rolloutOf(row(it), { olderCommit: (rows[index + 1] as Row | undefined)?.[0], address }),
+    const [urlPrefixes, all, errorsRead] = asRow(JSON.parse(json));
+    const unpackUrl = (value: unknown, suffix: string) =>
+      typeof value === "number" ? asText(asRow(urlPrefixes)[value]) + suffix : asText(value);
+    const rollouts = asRow(all).map((it, index, rows) =>
+      readRollout(asRow(it), { olderCommit: (rows[index + 1] as PackedRow | undefined)?.[0], unpackUrl }),
     );
-    return errorsRead === true ? { rollouts, errorsRead } : { rollouts: rollouts.map(withRereadFailure), errorsRead: false };
+    return errorsRead === true ? { rollouts, errorsRead } : { rollouts: rollouts.map(upgradeLegacyFailure), errorsRead: false };
   } catch {
     return { rollouts: [], errorsRead: false };
   }
 }
 
-function withRereadFailure(rollout: PastRollout): PastRollout {
+function upgradeLegacyFailure(rollout: PastRollout): PastRollout {
   const { failure } = rollout;
   if (failure === undefined) return rollout;
-  const error = rereadWholeError(failure.error, failure.cause);
-  return { ...rollout, failure: { ...failure, cause: rereadSentence(failure.cause), error } };
+  const error = sanitizeLegacyFullError(failure.error, failure.cause);
+  return { ...rollout, failure: { ...failure, cause: sanitizeLegacySentence(failure.cause), error } };
 }
 
-interface Surroundings {
+interface RowContext {
   readonly olderCommit: unknown;
-  readonly address: (value: unknown, end: string) => string;
+  readonly unpackUrl: (value: unknown, suffix: string) => string;
 }
 
-function rolloutOf(cells: Row, { olderCommit, address }: Surroundings): PastRollout {
-  const commit = text(cells[0]);
-  const outcome = outcomes.find((it) => it === cells[5]) ?? refuse();
-  const pullRequests = row(cells[9]).map((listed): PastPullRequest => {
-    const it = row(listed);
-    const number = count(it[0]);
-    const url = address(it[2], String(number));
+function readRollout(cells: PackedRow, { olderCommit, unpackUrl }: RowContext): PastRollout {
+  const commit = asText(cells[0]);
+  const outcome = rolloutOutcomes.find((it) => it === cells[5]) ?? throwInvalidCell();
+  const pullRequests = asRow(cells[9]).map((listed): PastPullRequest => {
+    const it = asRow(listed);
+    const number = asCount(it[0]);
+    const url = unpackUrl(it[2], String(number));
     return {
       number,
-      title: text(it[1]),
+      title: asText(it[1]),
       url,
-      mergeCommit: text(it[3] ?? commit),
-      author: optional(it[4], text),
-      mergedMs: optional(it[5], count),
+      mergeCommit: asText(it[3] ?? commit),
+      author: readOptional(it[4], asText),
+      mergedMs: readOptional(it[5], asCount),
     };
   });
-  const pushOf = (listed: unknown): PastPush => {
-    const it = row(listed);
-    const pushed = text(it[0] ?? commit);
-    return { commit: pushed, title: text(it[1]), author: text(it[2]), url: address(it[3], pushed) };
+  const readPush = (listed: unknown): PastPush => {
+    const it = asRow(listed);
+    const pushed = asText(it[0] ?? commit);
+    return { commit: pushed, title: asText(it[1]), author: asText(it[2]), url: unpackUrl(it[3], pushed) };
   };
-  const pushes = optional(cells[12], row)?.map(pushOf);
-  const lastChangeOf = (it: unknown) =>
-    typeof it === "number" ? landingsOf({ pullRequests, pushes })[it] : { ...pushOf(it), number: optional(row(it)[4], count) };
+  const pushes = readOptional(cells[12], asRow)?.map(readPush);
+  const readLastChange = (it: unknown) =>
+    typeof it === "number"
+      ? listLandings({ pullRequests, pushes })[it]
+      : { ...readPush(it), number: readOptional(asRow(it)[4], asCount) };
   const rollout = {
     commit,
-    title: text(cells[1]),
-    author: text(cells[2]),
-    commitUrl: address(cells[3], commit),
-    compareUrl: address(cells[4], `${String(olderCommit)}...${commit}`),
+    title: asText(cells[1]),
+    author: asText(cells[2]),
+    commitUrl: unpackUrl(cells[3], commit),
+    compareUrl: unpackUrl(cells[4], `${String(olderCommit)}...${commit}`),
     outcome,
-    startedMs: count(cells[6]),
-    endedMs: optional(cells[7], count),
-    deployedMs: optional(cells[8], count),
+    startedMs: asCount(cells[6]),
+    endedMs: readOptional(cells[7], asCount),
+    deployedMs: readOptional(cells[8], asCount),
     pullRequests,
     takenAway: [],
-    changes: optional(cells[10], changesOf),
+    changes: readOptional(cells[10], readChanges),
     pushes,
-    lastChange: optional(cells[13], lastChangeOf),
-    versions: optional(cells[14], row)?.map(versionOf),
+    lastChange: readOptional(cells[13], readLastChange),
+    versions: readOptional(cells[14], asRow)?.map(readVersion),
   };
   if (Object.keys(cells[11] ?? {}).length === 0) return rollout;
   const { takenAway = [], ...rare } = rareFieldsSchema.parse(cells[11]);
   return { ...rollout, ...rare, takenAway };
 }
 
-function versionOf(value: unknown): Version {
-  const cells = row(value);
+function readVersion(value: unknown): Version {
+  const cells = asRow(value);
   return {
-    kind: versionKinds.find((it) => it === cells[0]) ?? refuse(),
-    name: text(cells[1]),
-    version: text(cells[2]),
-    ...flagIn(cells),
+    kind: versionKinds.find((it) => it === cells[0]) ?? throwInvalidCell(),
+    name: asText(cells[1]),
+    version: asText(cells[2]),
+    ...readFlag(cells),
   };
 }
 
-function changesOf(value: unknown): Changes {
-  const cells = row(value);
+function readChanges(value: unknown): RolloutChanges {
+  const cells = asRow(value);
   return {
-    addedCount: count(cells[0]),
-    changedCount: count(cells[1]),
-    removedCount: count(cells[2]),
-    added: row(cells[3]).map(bundleOf),
-    changed: row(cells[4]).map(bundleOf),
-    removed: row(cells[5]).map(bundleOf),
+    addedCount: asCount(cells[0]),
+    changedCount: asCount(cells[1]),
+    removedCount: asCount(cells[2]),
+    added: asRow(cells[3]).map(readBundleChange),
+    changed: asRow(cells[4]).map(readBundleChange),
+    removed: asRow(cells[5]).map(readBundleChange),
   };
 }
 
-function bundleOf(value: unknown): BundleChange {
-  const cells = row(value);
-  const namedSides = (it: unknown) => ({ name: text(row(it)[0]), before: text(row(it)[1]), after: text(row(it)[2]) });
+function readBundleChange(value: unknown): BundleChange {
+  const cells = asRow(value);
+  const readNamedChange = (it: unknown) => ({
+    name: asText(asRow(it)[0]),
+    before: asText(asRow(it)[1]),
+    after: asText(asRow(it)[2]),
+  });
   return {
-    name: text(cells[0]),
-    chartVersion: optional(cells[1], (it) => ({ before: text(row(it)[0]), after: text(row(it)[1]) })),
-    images: optional(cells[4], row)?.map((it) => ({ ...namedSides(it), ...flagIn(row(it)) })),
-    sources: optional(cells[2], row)?.map(namedSides),
+    name: asText(cells[0]),
+    chartVersion: readOptional(cells[1], (it) => ({ before: asText(asRow(it)[0]), after: asText(asRow(it)[1]) })),
+    images: readOptional(cells[4], asRow)?.map((it) => ({ ...readNamedChange(it), ...readFlag(asRow(it)) })),
+    sources: readOptional(cells[2], asRow)?.map(readNamedChange),
     keepsResources: cells[3] === true || undefined,
-    app: optional(cells[5], (it) => ({ name: text(row(it)[0]), stage: optional(row(it)[1], text) })),
-    places: optional(cells[6], (it) => storedPlaces.parse(it)),
+    app: readOptional(cells[5], (it) => ({ name: asText(asRow(it)[0]), stage: readOptional(asRow(it)[1], asText) })),
+    places: readOptional(cells[6], (it) => storedPlaces.parse(it)),
   };
 }

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { delimiter, dirname, resolve } from "node:path";
 import type { KubeConfig } from "@kubernetes/client-node/dist/config.js";
-import { loadKubeConfig } from "./load-kube-config.ts";
+import { importKubeConfigClass } from "./load-kube-config.ts";
 
 /**
  * Reads a kubeconfig as kubectl does; client-node alone differs in some details. Throws if it cannot be read.
@@ -10,7 +10,7 @@ import { loadKubeConfig } from "./load-kube-config.ts";
  * else `~/.kube/config`, else the ServiceAccount of the pod.
  */
 export async function readKubeconfig(paths: string): Promise<KubeConfig> {
-  const Config = await loadKubeConfig();
+  const Config = await importKubeConfigClass();
   const config = new Config();
   if (paths === "") {
     let file = "";
@@ -20,7 +20,7 @@ export async function readKubeconfig(paths: string): Promise<KubeConfig> {
     if (file !== "") await readTokenFiles(config, file);
     return config;
   }
-  for (const path of filesOf(paths)) {
+  for (const path of listExistingFiles(paths)) {
     const part = new Config();
     part.loadFromFile(path);
     await readTokenFiles(part, path);
@@ -30,7 +30,7 @@ export async function readKubeconfig(paths: string): Promise<KubeConfig> {
 }
 
 /** Skips missing files. If all are missing, returns the first, so that the error names it. */
-function filesOf(path: string): readonly string[] {
+function listExistingFiles(path: string): readonly string[] {
   const paths = path.split(delimiter).filter((it) => it !== "");
   const present = paths.filter((it) => existsSync(it));
   return present.length > 0 ? present : paths.slice(0, 1);
@@ -38,15 +38,15 @@ function filesOf(path: string): readonly string[] {
 
 /** client-node refuses to merge files that define the same name, but many clusters and users are named `default`. */
 function merge(config: KubeConfig, part: KubeConfig): void {
-  const isNew = (known: readonly { readonly name: string }[]) => (it: { readonly name: string }) =>
-    !known.some(({ name }) => name === it.name);
+  const isNew = (existing: readonly { readonly name: string }[]) => (it: { readonly name: string }) =>
+    !existing.some(({ name }) => name === it.name);
   part.clusters.filter(isNew(config.clusters)).forEach((it) => config.addCluster(it));
   part.users.filter(isNew(config.users)).forEach((it) => config.addUser(it));
   part.contexts.filter(isNew(config.contexts)).forEach((it) => config.addContext(it));
   if (!config.getCurrentContext()) config.setCurrentContext(part.getCurrentContext());
 }
 
-interface WrittenUsers {
+interface KubeconfigUsers {
   readonly users?: readonly { readonly name?: string; readonly user?: { readonly tokenFile?: unknown } | null }[] | null;
 }
 
@@ -55,12 +55,12 @@ async function readTokenFiles(config: KubeConfig, kubeconfigPath: string): Promi
   const text = readFileSync(kubeconfigPath, "utf8");
   if (!text.includes("tokenFile")) return;
   const { parse } = await import("yaml");
-  const { users } = parse(text) as WrittenUsers;
+  const { users } = parse(text) as KubeconfigUsers;
   for (const { name, user } of users ?? []) {
     const tokenFile = user?.tokenFile;
-    const read = config.users.find((it) => it.name === name);
-    if (typeof tokenFile !== "string" || tokenFile === "" || read === undefined) continue;
+    const loadedUser = config.users.find((it) => it.name === name);
+    if (typeof tokenFile !== "string" || tokenFile === "" || loadedUser === undefined) continue;
     const path = resolve(dirname(kubeconfigPath), tokenFile);
-    Object.defineProperty(read, "token", { enumerable: true, get: () => readFileSync(path, "utf8").trim() });
+    Object.defineProperty(loadedUser, "token", { enumerable: true, get: () => readFileSync(path, "utf8").trim() });
   }
 }

@@ -3,7 +3,7 @@ import type { KubernetesMetadata } from "./kubernetes-object.ts";
 import type { ReflectorStats } from "./reflector-stats.ts";
 
 /** Changes found by a list that are passed on in one turn of the event loop. */
-const changesInTurnMax = 500;
+const changesPerTickMax = 500;
 
 /** A change of one object. An object that is recreated with the same name is a new object: remove, then put. */
 export type ReflectedChange<Record> =
@@ -16,11 +16,11 @@ export interface ReflectedObjectsOptions<Record> {
   readonly onChange: (change: ReflectedChange<Record>) => void;
   readonly stats: ReflectorStats;
   /** The error that a callback threw. */
-  readonly onDefect: (code: "ProjectionFailed" | "ChangeRefused", error: unknown) => void;
+  readonly onCallbackError: (code: "ProjectionFailed" | "ChangeRefused", error: unknown) => void;
 }
 
 /** Marks an object for which `onChange` threw, so that the next list reports it again. No server uses this version. */
-const refusedVersion = "";
+const unreportedVersion = "";
 
 /**
  * Tracks the uid and version of each reported object. That is enough to find the changed and deleted objects in a list. If a
@@ -66,10 +66,10 @@ export class ReflectedObjects<Record> {
    */
   beginList(reportedUpTo: string): ListSession {
     const seen = new Set<string>();
-    const changed: { readonly found: Found; readonly record: Record | null }[] = [];
+    const changed: { readonly found: ObjectVersion; readonly record: Record | null }[] = [];
     const isFirst = reportedUpTo === "" && this.#versions.size === 0;
     return {
-      item: (object) => {
+      addItem: (object) => {
         const found = this.#read(object);
         if (found === null || this.#isStopped) return;
         seen.add(found.uid);
@@ -81,30 +81,30 @@ export class ReflectedObjects<Record> {
       },
       finish: async () => {
         const gone = isFirst ? [] : [...this.#versions.keys()].filter((uid) => !seen.has(uid));
-        const news = changed.filter(({ found, record }) => record !== null || this.#versions.has(found.uid));
-        if (reportedUpTo !== "") this.#options.stats.missed += gone.length + this.#missed(news, reportedUpTo);
-        await this.#inTurns(gone, (uid) => this.#reportRemoved(uid));
-        await this.#inTurns(news, ({ found, record }) => this.#reportProjected(found, record));
+        const updates = changed.filter(({ found, record }) => record !== null || this.#versions.has(found.uid));
+        if (reportedUpTo !== "") this.#options.stats.missed += gone.length + this.#countMissed(updates, reportedUpTo);
+        await this.#reportInBatches(gone, (uid) => this.#reportRemoved(uid));
+        await this.#reportInBatches(updates, ({ found, record }) => this.#reportProjected(found, record));
       },
     };
   }
 
   /** Counts the changes up to `reportedUpTo`, which the watch should have reported. */
-  #missed(news: readonly { readonly found: Found }[], reportedUpTo: string): number {
-    return news.filter(({ found: { uid, version } }) => {
-      return this.#versions.get(uid) !== refusedVersion && isUpTo(version, reportedUpTo);
+  #countMissed(updates: readonly { readonly found: ObjectVersion }[], reportedUpTo: string): number {
+    return updates.filter(({ found: { uid, version } }) => {
+      return this.#versions.get(uid) !== unreportedVersion && isUpTo(version, reportedUpTo);
     }).length;
   }
 
   /** Yields to the event loop regularly, because after a long outage every object may have changed. */
-  async #inTurns<T>(items: readonly T[], report: (item: T) => void): Promise<void> {
+  async #reportInBatches<T>(items: readonly T[], report: (item: T) => void): Promise<void> {
     for (const [index, item] of items.entries()) {
-      if (index > 0 && index % changesInTurnMax === 0) await nextTurn();
+      if (index > 0 && index % changesPerTickMax === 0) await nextTurn();
       report(item);
     }
   }
 
-  #read(object: unknown): Found | null {
+  #read(object: unknown): ObjectVersion | null {
     const { uid, resourceVersion } = (object as { metadata?: Partial<KubernetesMetadata> } | null)?.metadata ?? {};
     if (typeof uid !== "string" || uid === "" || typeof resourceVersion !== "string") {
       this.#options.stats.unreadable += 1;
@@ -119,23 +119,23 @@ export class ReflectedObjects<Record> {
       return this.#options.project(object);
     } catch (error) {
       this.#options.stats.projectionFailures += 1;
-      this.#options.onDefect("ProjectionFailed", error);
+      this.#options.onCallbackError("ProjectionFailed", error);
       return undefined;
     }
   }
 
-  #reportProjected({ uid, version }: Found, record: Record | null | undefined): void {
+  #reportProjected({ uid, version }: ObjectVersion, record: Record | null | undefined): void {
     if (record === undefined) return;
     if (record === null) {
       if (this.#versions.has(uid)) this.#reportRemoved(uid);
       return;
     }
-    this.#versions.set(uid, this.#report({ kind: "put", uid, record }) ? version : refusedVersion);
+    this.#versions.set(uid, this.#report({ kind: "put", uid, record }) ? version : unreportedVersion);
   }
 
   #reportRemoved(uid: string): void {
     if (this.#report({ kind: "remove", uid })) this.#versions.delete(uid);
-    else this.#versions.set(uid, refusedVersion);
+    else this.#versions.set(uid, unreportedVersion);
   }
 
   /** False if the callback threw. */
@@ -146,20 +146,20 @@ export class ReflectedObjects<Record> {
       this.#options.onChange(change);
       return true;
     } catch (error) {
-      this.#options.stats.changesRefused += 1;
-      this.#options.onDefect("ChangeRefused", error);
+      this.#options.stats.callbackErrors += 1;
+      this.#options.onCallbackError("ChangeRefused", error);
       return false;
     }
   }
 }
 
-interface Found {
+interface ObjectVersion {
   readonly uid: string;
   readonly version: string;
 }
 
 export interface ListSession {
-  readonly item: (object: unknown) => void;
+  readonly addItem: (object: unknown) => void;
   /** Reports the changes. Call it after the last page. */
   readonly finish: () => Promise<void>;
 }

@@ -18,7 +18,7 @@ export class ReflectorStats {
   /** Lists and watches that failed. */
   failures = 0;
   /** Watches that were closed because no data arrived. */
-  silences = 0;
+  idleTimeouts = 0;
   /** Times that our resourceVersion had expired (410). */
   expirations = 0;
   /** Objects without uid or resourceVersion, and unknown types of events. */
@@ -26,7 +26,7 @@ export class ReflectorStats {
   /** Objects above the size limit. */
   oversized = 0;
   projectionFailures = 0;
-  changesRefused = 0;
+  callbackErrors = 0;
   /** When data last arrived from the server, in ms since the epoch; 0 if none has. */
-  lastHeardMs = 0;
+  lastDataMs = 0;
 }

@@ -54,10 +54,10 @@ describe("a watch that ends", () => {
       writeBundle(objects, "a");
       pass(89_999);
       await new Promise((resolve) => setImmediate(resolve));
-      expect(reflector.stats.silences).toBe(0);
+      expect(reflector.stats.idleTimeouts).toBe(0);
       pass(1);
       await until(() => told.length === 2);
-      expect(reflector.stats).toMatchObject({ lists: 1, watches: 2, silences: 1 });
+      expect(reflector.stats).toMatchObject({ lists: 1, watches: 2, idleTimeouts: 1 });
     });
   });
 

@@ -1,14 +1,14 @@
 import { limits } from "../core/limits.ts";
 import type { Clock } from "../clock/clock.ts";
-import type { KubernetesClient, Query } from "./client.ts";
-import { type KubernetesError, asKubernetesError, messageOf } from "./kubernetes-error.ts";
+import type { KubernetesClient, KubernetesQuery } from "./client.ts";
+import { type KubernetesError, asKubernetesError, toErrorMessage } from "./kubernetes-error.ts";
 import { listPages } from "./list-each.ts";
 import { OpenWatch } from "./open-watch.ts";
 import { pause } from "../clock/pause.ts";
-import { Reconnection } from "./reconnection.ts";
+import { ReconnectBackoff } from "./reconnect-backoff.ts";
 import { type ReflectedChange, ReflectedObjects } from "./reflected-objects.ts";
 import { ReflectorStats } from "./reflector-stats.ts";
-import { statusError } from "./status-error.ts";
+import { createStatusError } from "./status-error.ts";
 
 /** Everything is listed again this often, ±20 %, to find and count changes that a watch missed. */
 const relistMs = 900_000;
@@ -44,7 +44,7 @@ export interface ReflectorProblem {
 
 /** Failed watches in a row after which a list is made: the server may have gone back in time (a restored backup). */
 const watchFailuresMax = 3;
-const defectsMax = 100;
+const objectErrorsMax = 100;
 
 /**
  * Reports the changes of a collection. Lists in pages, watches from the list's version, and restarts after any interruption,
@@ -57,10 +57,10 @@ export class Reflector<Record> {
   readonly synced: Promise<boolean>;
   readonly #options: ReflectorOptions<Record>;
   readonly #objects: ReflectedObjects<Record>;
-  readonly #reconnection: Reconnection;
+  readonly #backoff: ReconnectBackoff;
   readonly #stopping = new AbortController();
   readonly #ended: Promise<void>;
-  readonly #query: Query;
+  readonly #query: KubernetesQuery;
   readonly #resolveSynced: (isSynced: boolean) => void;
   /** The resourceVersion up to which all changes are reported; "" if a list is needed, at the start or after an error. */
   #reportedUpTo = "";
@@ -71,19 +71,19 @@ export class Reflector<Record> {
   #watchedMs = 0;
   #open: OpenWatch | null = null;
   /** The last reported problem that keeps the reflector from being up to date; "" if there is none. */
-  #trouble = "";
-  readonly #defects = new Set<string>();
+  #lastProblem = "";
+  readonly #objectErrors = new Set<string>();
 
   /** Starts at once. */
   constructor(options: ReflectorOptions<Record>) {
     this.#options = options;
-    this.#reconnection = new Reconnection(options.random);
+    this.#backoff = new ReconnectBackoff(options.random);
     this.#query = options.labelSelector === undefined ? {} : { labelSelector: options.labelSelector };
     this.#objects = new ReflectedObjects({
       project: options.project,
       onChange: options.onChange,
       stats: this.stats,
-      onDefect: (code, error) => this.#reportDefect(code, messageOf(error)),
+      onCallbackError: (code, error) => this.#reportObjectError(code, toErrorMessage(error)),
     });
     const { promise, resolve } = Promise.withResolvers<boolean>();
     this.synced = promise;
@@ -96,7 +96,7 @@ export class Reflector<Record> {
     return this.#objects.size;
   }
 
-  /** Opens the watch again, to learn whether a quiet server is still there (`stats.lastHeardMs`). */
+  /** Opens the watch again, to learn whether a quiet server is still there (`stats.lastDataMs`). */
   reopen(): void {
     this.#open?.reopen();
   }
@@ -114,13 +114,13 @@ export class Reflector<Record> {
     const { signal } = this.#stopping;
     if (after !== undefined) await after;
     while (!signal.aborted) {
-      const beganMs = clock.now();
+      const startedMs = clock.now();
       this.#watchedMs = 0;
       const error = await this.#attempt();
       if (signal.aborted) return;
-      if ((this.#isCheckDue || this.#open?.end === "reopened") && error === null) continue;
-      const lastedMs = clock.now() - beganMs;
-      const ms = this.#reconnection.delayMs({ lastedMs, watchedMs: this.#watchedMs, ...this.#judge(error) });
+      if ((this.#isCheckDue || this.#open?.endReason === "reopened") && error === null) continue;
+      const lastedMs = clock.now() - startedMs;
+      const ms = this.#backoff.nextDelayMs({ lastedMs, watchedMs: this.#watchedMs, ...this.#classifyAttempt(error) });
       await pause({ clock, ms, signal });
     }
   }
@@ -151,7 +151,7 @@ export class Reflector<Record> {
       this.stats.failures += 1;
       const pauseMs = Math.min(relistMs, limits.watchHealthyMs * 2 ** this.#checkFailures);
       this.#checkFailures += 1;
-      this.#listDueMs = this.#options.clock.now() + Math.max(this.#spread(pauseMs), failure.retryAfterMs);
+      this.#listDueMs = this.#options.clock.now() + Math.max(this.#addJitter(pauseMs), failure.retryAfterMs);
     }
   }
 
@@ -160,22 +160,22 @@ export class Reflector<Record> {
     const session = this.#objects.beginList(this.#isCheckDue ? this.#reportedUpTo : "");
     const { signal } = this.#stopping;
     const query = { ...this.#query, limit: pageItemsMax };
-    const onOversized = () => this.#oversized();
-    const resourceVersion = await listPages(client, path, { signal, query, onItem: session.item, onOversized });
+    const onOversized = () => this.#handleOversized();
+    const resourceVersion = await listPages(client, path, { signal, query, onItem: session.addItem, onOversized });
     await session.finish();
     if (signal.aborted) return;
     this.stats.lists += 1;
     if (this.#isCheckDue && this.#reportedUpTo !== "") this.stats.checks += 1;
-    this.stats.lastHeardMs = clock.now();
+    this.stats.lastDataMs = clock.now();
     this.#isCheckDue = false;
     this.#checkFailures = 0;
     this.#reportedUpTo = resourceVersion;
-    this.#listDueMs = clock.now() + this.#spread(relistMs);
+    this.#listDueMs = clock.now() + this.#addJitter(relistMs);
     this.#resolveSynced(true);
   }
 
   /** Adds ±20 % of jitter, so that the reflectors do not all list at once. */
-  #spread(ms: number): number {
+  #addJitter(ms: number): number {
     return ms * (0.8 + this.#options.random() * 0.4);
   }
 
@@ -189,31 +189,31 @@ export class Reflector<Record> {
       await client.watch(path, {
         signal: watch.signal,
         query: { ...this.#query, ...watch.query, resourceVersion: this.#reportedUpTo },
-        onEvent: (type, object) => this.#take(type, object),
-        onOversized: () => this.#oversized(),
+        onEvent: (type, object) => this.#handleEvent(type, object),
+        onOversized: () => this.#handleOversized(),
         onAlive: () => this.#markAlive(watch),
       });
     } catch (error) {
-      if (watch.end === "server") throw error;
+      if (watch.endReason === "server") throw error;
     } finally {
       watch.release();
       this.#watchedMs = watch.ageMs;
-      if (watch.end === "silent") this.stats.silences += 1;
-      if (watch.end === "due") this.#isCheckDue = true;
+      if (watch.endReason === "silent") this.stats.idleTimeouts += 1;
+      if (watch.endReason === "due") this.#isCheckDue = true;
     }
   }
 
   #markAlive(watch: OpenWatch): void {
     watch.markAlive();
-    this.stats.lastHeardMs = this.#options.clock.now();
-    if (this.#trouble === "" || watch.ageMs < limits.watchShortMs) return;
-    this.#trouble = "";
-    this.#guard(() => this.#options.onRecovered());
+    this.stats.lastDataMs = this.#options.clock.now();
+    if (this.#lastProblem === "" || watch.ageMs < limits.watchShortMs) return;
+    this.#lastProblem = "";
+    this.#callSafely(() => this.#options.onRecovered());
   }
 
   /** Handles one watch event. Throws for an ERROR event. */
-  #take(type: string, object: unknown): void {
-    if (type === "ERROR") throw statusError({ status: 0, body: object, nowMs: this.#options.clock.now() });
+  #handleEvent(type: string, object: unknown): void {
+    if (type === "ERROR") throw createStatusError({ status: 0, body: object, nowMs: this.#options.clock.now() });
     if (type === "BOOKMARK") this.stats.bookmarks += 1;
     else {
       this.stats.events += 1;
@@ -226,48 +226,49 @@ export class Reflector<Record> {
   }
 
   /** Classifies how an attempt ended, and decides whether the next attempt must begin with a list. */
-  #judge(error: unknown): { readonly isRefusal: boolean; readonly retryAfterMs: number } {
-    if (error === null) return { isRefusal: false, retryAfterMs: 0 };
+  #classifyAttempt(error: unknown): { readonly isError: boolean; readonly retryAfterMs: number } {
+    if (error === null) return { isError: false, retryAfterMs: 0 };
     const failure = asKubernetesError(error);
     const { reason, status, retryAfterMs, code, message } = failure;
-    if (reason === "Disconnected" && this.#watchedMs >= limits.watchShortMs) return { isRefusal: false, retryAfterMs };
+    if (reason === "Disconnected" && this.#watchedMs >= limits.watchShortMs) return { isError: false, retryAfterMs };
     this.stats.failures += 1;
-    const isForgotten = isExpired(failure);
-    const isStuck = this.#reconnection.failures + 1 >= watchFailuresMax;
-    if (isForgotten) this.stats.expirations += 1;
-    if (isForgotten || reason === "InvalidAnswer" || (isStuck && status >= 400 && status !== 429)) this.#reportedUpTo = "";
-    if (!isForgotten || isStuck) this.#reportTrouble({ code, path: this.#options.path, message: `${message}${remedy(status)}` });
-    return { isRefusal: true, retryAfterMs };
+    const hasExpired = isExpired(failure);
+    const isStuck = this.#backoff.failures + 1 >= watchFailuresMax;
+    if (hasExpired) this.stats.expirations += 1;
+    if (hasExpired || reason === "InvalidAnswer" || (isStuck && status >= 400 && status !== 429)) this.#reportedUpTo = "";
+    if (!hasExpired || isStuck)
+      this.#reportProblem({ code, path: this.#options.path, message: `${message}${getRemedy(status)}` });
+    return { isError: true, retryAfterMs };
   }
 
-  #oversized(): void {
+  #handleOversized(): void {
     this.stats.oversized += 1;
-    this.#reportDefect("ObjectTooLarge", `an object is larger than ${limits.kubernetesObjectBytesMax} bytes and is ignored`);
+    this.#reportObjectError("ObjectTooLarge", `an object is larger than ${limits.kubernetesObjectBytesMax} bytes and is ignored`);
   }
 
-  #reportTrouble(problem: ReflectorProblem): void {
+  #reportProblem(problem: ReflectorProblem): void {
     const text = `${problem.code} ${problem.message}`;
-    if (text === this.#trouble) return;
-    this.#trouble = text;
-    this.#guard(() => this.#options.onProblem(problem));
+    if (text === this.#lastProblem) return;
+    this.#lastProblem = text;
+    this.#callSafely(() => this.#options.onProblem(problem));
   }
 
   /** Reports each defect once, because it would repeat with every version of the object. */
-  #reportDefect(code: ReflectorProblem["code"], message: string): void {
+  #reportObjectError(code: ReflectorProblem["code"], message: string): void {
     const text = `${code} ${message}`;
-    if (this.#defects.has(text)) return;
-    if (this.#defects.size >= defectsMax) this.#defects.clear();
-    this.#defects.add(text);
-    this.#guard(() => this.#options.onProblem({ code, path: this.#options.path, message }));
+    if (this.#objectErrors.has(text)) return;
+    if (this.#objectErrors.size >= objectErrorsMax) this.#objectErrors.clear();
+    this.#objectErrors.add(text);
+    this.#callSafely(() => this.#options.onProblem({ code, path: this.#options.path, message }));
   }
 
   /** Calls `onProblem` or `onRecovered`. An error in the callback must not stop the reflector. */
-  #guard(callback: () => void): void {
+  #callSafely(callback: () => void): void {
     if (this.#stopping.signal.aborted) return;
     try {
       callback();
     } catch {
-      this.stats.changesRefused += 1;
+      this.stats.callbackErrors += 1;
     }
   }
 }
@@ -278,7 +279,7 @@ function isExpired({ status, reason }: KubernetesError): boolean {
 }
 
 /** The remedy for a refusal. */
-function remedy(status: number): string {
+function getRemedy(status: number): string {
   if (status === 401) return " Check the token or certificate of the kubeconfig or ServiceAccount.";
   if (status === 403) return " Grant get, list and watch to Signalman's ServiceAccount.";
   if (status === 404) return " Install its CustomResourceDefinition (from Signalman's chart, or Fleet itself).";

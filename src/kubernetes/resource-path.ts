@@ -13,7 +13,7 @@ export interface KubernetesAddress {
 }
 
 /** `/apis/fleet.cattle.io/v1alpha1/namespaces/fleet-default/gitrepos/shop`; names are escaped, whatever is in them. */
-export function resourcePath({ group, version, plural }: KubernetesResource, address: KubernetesAddress = {}): string {
+export function toResourcePath({ group, version, plural }: KubernetesResource, address: KubernetesAddress = {}): string {
   const { namespace = "", name = "" } = address;
   const parts = [
     group === "" ? "/api" : `/apis/${group}`,

@@ -1,10 +1,10 @@
-import { shownHistory } from "../core/history/kept-history.ts";
+import { toReaderHistory } from "../core/history/stored-history.ts";
 import type { RolloutHistory } from "../core/history/rollout-history.ts";
 import type { KubernetesClient } from "./client.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { listEach } from "./list-each.ts";
 import { Reflector, type ReflectorOptions } from "./reflector.ts";
-import { resourcePath } from "./resource-path.ts";
+import { toResourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 import { fromHistoryObject, historyLeaseAnnotation } from "./rollout-history-object.ts";
 
@@ -20,7 +20,7 @@ export async function listRolloutHistories(
   signal: AbortSignal,
 ): Promise<readonly RolloutHistory[]> {
   const found: (RolloutHistory | null)[] = [];
-  const onItem = (object: unknown) => found.push(historyOf(object));
+  const onItem = (object: unknown) => found.push(toRolloutHistory(object));
   await listEach(client, { resource: resources.rolloutHistories, namespace, onItem }, signal);
   return found.filter((it) => it !== null);
 }
@@ -30,12 +30,16 @@ export function watchRolloutHistories({
   namespace = "",
   ...options
 }: Scope & Omit<ReflectorOptions<RolloutHistory>, "path" | "project">): Reflector<RolloutHistory> {
-  return new Reflector({ ...options, path: resourcePath(resources.rolloutHistories, { namespace }), project: historyOf });
+  return new Reflector({
+    ...options,
+    path: toResourcePath(resources.rolloutHistories, { namespace }),
+    project: toRolloutHistory,
+  });
 }
 
-function historyOf(object: unknown): RolloutHistory | null {
-  const kept = fromHistoryObject(object as KubernetesObject);
+function toRolloutHistory(object: unknown): RolloutHistory | null {
+  const stored = fromHistoryObject(object as KubernetesObject);
   const lease = (object as KubernetesObject).metadata.annotations?.[historyLeaseAnnotation];
   // A copy would unpack the rollouts.
-  return kept && Object.assign(shownHistory(kept), lease !== undefined && { lease });
+  return stored && Object.assign(toReaderHistory(stored), lease !== undefined && { lease });
 }

@@ -1,10 +1,10 @@
-import { rereadSentence } from "../core/former/error-texts.ts";
-import { shortSha } from "../core/message/sentences/names.ts";
-import { type KeptHistory, historyName, shownHistory } from "../core/history/kept-history.ts";
-import { type KubernetesObject, isoSecond } from "./kubernetes-object.ts";
-import { type Unpacked, packRollouts, unpackRollouts } from "./packed-rollouts.ts";
+import { sanitizeLegacySentence } from "../core/legacy/error-texts.ts";
+import { shortenSha } from "../core/message/sentences/names.ts";
+import { type StoredHistory, toHistoryName, toReaderHistory } from "../core/history/stored-history.ts";
+import { type KubernetesObject, toKubernetesTime } from "./kubernetes-object.ts";
+import { type UnpackedRollouts, packRollouts, unpackRollouts } from "./packed-rollouts.ts";
 import { rolloutHistorySpecSchema } from "./rollout-history-schema.ts";
-import { packBundles, unpackBundles } from "./packed-bundles.ts";
+import { packBundleHistories, unpackBundleHistories } from "./packed-bundles.ts";
 
 /** These three let a list of metadata alone say which histories a shard must look at. */
 export const historyShardLabel = "signalman.dev/shard";
@@ -19,15 +19,15 @@ export const errorsReadAnnotation = "signalman.dev/errors-read";
  * Converts a history to an object of the CRD `rollouthistories.signalman.dev`. The rollouts are one compressed text: as fields,
  * they would make the API server decode, check and send ten times the bytes for each list.
  */
-export function toHistoryObject(kept: KeptHistory, shard = "") {
-  const { namespace, rollouts, bundles, isGranted, lease, ...fields } = kept.history;
-  const { last, unkeptMs } = kept;
-  const { running, current } = shownHistory(kept);
+export function toHistoryObject(stored: StoredHistory, shard = "") {
+  const { namespace, rollouts, bundles, isGranted, lease, ...fields } = stored.history;
+  const { last, unkeptMs } = stored;
+  const { running, current } = toReaderHistory(stored);
   const summary = {
-    runs: running === undefined ? "" : shortSha(running.commit),
+    runs: running === undefined ? "" : shortenSha(running.commit),
     state: current.state,
     clusters: `${current.clusters.ready}/${current.clusters.total}`,
-    since: isoSecond(current.sinceMs),
+    since: toKubernetesTime(current.sinceMs),
     cause: current.cause,
   };
   const endedMs = fields.deletedMs ?? unkeptMs;
@@ -36,16 +36,23 @@ export function toHistoryObject(kept: KeptHistory, shard = "") {
     kind: "RolloutHistory",
     metadata: {
       namespace,
-      name: historyName(fields),
+      name: toHistoryName(fields),
       labels: { [historyShardLabel]: shard },
       annotations: {
-        ...(endedMs !== undefined && { [historyEndAnnotation]: isoSecond(endedMs) }),
+        ...(endedMs !== undefined && { [historyEndAnnotation]: toKubernetesTime(endedMs) }),
         ...(isGranted && { [historyGrantAnnotation]: "true" }),
         ...(lease !== undefined && { [historyLeaseAnnotation]: lease }),
         [errorsReadAnnotation]: "true",
       },
     },
-    spec: { ...fields, summary, last, unkeptMs, rollouts: packRollouts(rollouts), bundles: bundles && packBundles(bundles) },
+    spec: {
+      ...fields,
+      summary,
+      last,
+      unkeptMs,
+      rollouts: packRollouts(rollouts),
+      bundles: bundles && packBundleHistories(bundles),
+    },
   };
 }
 
@@ -53,19 +60,19 @@ export function toHistoryObject(kept: KeptHistory, shard = "") {
  * Reads an object; null if it is no history, for example after a manual edit. Its rollouts are unpacked when they are first read,
  * because a table of what runs needs none. If they cannot be unpacked, there are none.
  */
-export function fromHistoryObject({ metadata, spec }: Pick<KubernetesObject, "spec"> & Named): KeptHistory | null {
+export function fromHistoryObject({ metadata, spec }: Pick<KubernetesObject, "spec"> & WithMetadata): StoredHistory | null {
   const { data } = rolloutHistorySpecSchema.safeParse(spec);
   if (data === undefined) return null;
   const { rollouts: packed, bundles, summary: _summary, last, unkeptMs, ...fields } = data;
-  let unpacked: Unpacked | undefined;
+  let unpacked: UnpackedRollouts | undefined;
   const unpack = () => (unpacked ??= unpackRollouts(packed));
   const { current } = fields;
   const history = {
     namespace: metadata.namespace ?? "",
     ...fields,
     ...(metadata.annotations?.[historyGrantAnnotation] === "true" && { isGranted: true as const }),
-    current: current.cause === "" || unpack().errorsRead ? current : { ...current, cause: rereadSentence(current.cause) },
-    ...(bundles !== undefined && { bundles: unpackBundles(bundles) }),
+    current: current.cause === "" || unpack().errorsRead ? current : { ...current, cause: sanitizeLegacySentence(current.cause) },
+    ...(bundles !== undefined && { bundles: unpackBundleHistories(bundles) }),
     get rollouts() {
       return unpack().rollouts;
     },
@@ -73,6 +80,6 @@ export function fromHistoryObject({ metadata, spec }: Pick<KubernetesObject, "sp
   return { history, last, unkeptMs };
 }
 
-interface Named {
+interface WithMetadata {
   readonly metadata: { readonly namespace?: string; readonly annotations?: Readonly<Record<string, string>> };
 }

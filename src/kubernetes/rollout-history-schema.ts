@@ -4,11 +4,11 @@ import type { Shape } from "../core/delivery/storage/shape.ts";
 import { storedAppName } from "../core/delivery/storage/stored-named-apps.ts";
 import type { BundleNames } from "../core/message/history/bundles-report.ts";
 import {
-  type Blocked,
+  type ApplyBlock,
   type CurrentCommit,
   type RolloutHistory,
   type RunningCommit,
-  type TakenAway,
+  type RemovedPullRequest,
   currentStates,
 } from "../core/history/rollout-history.ts";
 import { storedVersion } from "../core/fleet/stored-version.ts";
@@ -21,7 +21,7 @@ const flag = z.literal(true).optional();
 
 const change = z.object({ number: z.number().optional(), commit: text, title: text, author: text, url: text });
 
-const recognised = {
+const versionFields = {
   versions: z
     .array(storedVersion)
     .optional()
@@ -51,7 +51,7 @@ export const bundleNamesSchema = z.object({
 } satisfies Shape<BundleNames>);
 
 /** The fields of a history that stand in the object's metadata, or that only readers add. */
-type NotInSpec = "namespace" | "isGranted" | "lease" | "whole" | "isFormer" | "unreadyCause" | "isSkipped";
+type NotInSpec = "namespace" | "isGranted" | "lease" | "parent" | "isRetired" | "unreadyCause" | "isSkipped";
 
 /** The spec of a RolloutHistory. The fields are those of core/history/rollout-history.ts. */
 export const rolloutHistorySpecSchema = z
@@ -87,12 +87,12 @@ export const rolloutHistorySpecSchema = z
         clusters: z.object({ total: z.number(), ready: z.number(), failed: z.number(), offline: z.number() }),
         cause: text,
         causeFields,
-        ...recognised,
+        ...versionFields,
         groups,
       } satisfies Shape<CurrentCommit>)
       .describe("Fleet's current commit, even if it changed nothing."),
     running: z
-      .object({ commit: text, title: text, sinceMs: time, ...recognised, groups } satisfies Shape<RunningCommit>)
+      .object({ commit: text, title: text, sinceMs: time, ...versionFields, groups } satisfies Shape<RunningCommit>)
       .optional()
       .describe("The last commit that ran on every cluster."),
     blocked: z
@@ -102,7 +102,7 @@ export const rolloutHistorySpecSchema = z
         apps: z.array(text),
         waiting: z.array(change),
         waitingCount: z.number(),
-      } satisfies Shape<Blocked>)
+      } satisfies Shape<ApplyBlock>)
       .optional()
       .describe("Set while Fleet cannot apply commits: the apps that it cannot read, and the oldest pending changes."),
     settleMs: z.number().optional().describe("The target's settle time in milliseconds, if it is longer than the default."),
@@ -134,9 +134,9 @@ const takenAway = pullRequest
     cause: z.enum(["overwrite", "doubt"]).optional().catch(undefined),
     reason,
   })
-  .transform(({ cause, by, ...it }): TakenAway => ({ ...it, by: cause ?? by }));
+  .transform(({ cause, by, ...it }): RemovedPullRequest => ({ ...it, by: cause ?? by }));
 
-export function storedTakenAway(it: TakenAway): z.input<typeof takenAway> {
+export function toStoredTakenAway(it: RemovedPullRequest): z.input<typeof takenAway> {
   return it.by === "overwrite" || it.by === "doubt" ? { ...it, by: "revert", cause: it.by } : { ...it, by: it.by };
 }
 

@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { startMs, useSimulatedCluster, write } from "../../test/support/kubernetes/simulated-cluster.ts";
 import { sampleHistory, sampleHistoryObject } from "../../test/support/samples/rollout-history.ts";
-import { endedHistoryKeptMs } from "../core/history/bounded.ts";
-import type { KeptHistory } from "../core/history/kept-history.ts";
+import { endedHistoryRetentionMs } from "../core/history/trim-history.ts";
+import type { StoredHistory } from "../core/history/stored-history.ts";
 import type { RolloutHistory } from "../core/history/rollout-history.ts";
 import { listRolloutHistories } from "./rollout-histories.ts";
 import { KubernetesHistoryStore } from "./rollout-history-store.ts";
@@ -30,7 +30,7 @@ test("what is written is read back whole", async () => {
 });
 
 test("two writers that create and change one history at once lose nothing", async () => {
-  const adding = (letter: string) => (kept: KeptHistory | null) => ({
+  const adding = (letter: string) => (kept: StoredHistory | null) => ({
     history: sampleHistory({ namespace, branch: (kept?.history.branch ?? "") + letter }),
     last,
   });
@@ -95,7 +95,7 @@ test("a history that nobody keeps says nothing of what runs, until it is kept ag
   await put({ gitRepo: "theirs" }, "eu");
   await newStore().sweep({ isKept: () => false, now: startMs }, signal);
   expect(await states()).toEqual(["shop unknown -", "theirs deployed runs"]);
-  await newStore().sweep({ isKept: () => true, now: startMs + endedHistoryKeptMs }, signal);
+  await newStore().sweep({ isKept: () => true, now: startMs + endedHistoryRetentionMs }, signal);
   expect(await states()).toEqual(["shop deployed runs", "theirs deployed runs"]);
 });
 
@@ -126,7 +126,7 @@ test("a history is deleted 30 days after its GitRepo or its destination, and no 
 
 test("the history of all clusters together stays while those of its stages go on", async () => {
   await put({ gitRepo: "divided" });
-  for (const now of [startMs, startMs + 2 * endedHistoryKeptMs])
+  for (const now of [startMs, startMs + 2 * endedHistoryRetentionMs])
     await newStore().sweep({ isKept: () => false, isContinued: () => true, now }, signal);
   expect((await listed()).map((it) => [it.gitRepo, it.current.state])).toEqual([["divided", "unknown"]]);
 });

@@ -1,11 +1,11 @@
-import { endedHistoryKeptMs } from "../core/history/bounded.ts";
-import { type HistoryPlace, type KeptHistory, historyName } from "../core/history/kept-history.ts";
+import { endedHistoryRetentionMs } from "../core/history/trim-history.ts";
+import { type HistoryIdentity, type StoredHistory, toHistoryName } from "../core/history/stored-history.ts";
 import type { HistoryStore } from "../ports/ports.ts";
 import type { KubernetesClient } from "./client.ts";
 import { hasStatus, nullIfNotFound } from "./kubernetes-error.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { listPages } from "./list-each.ts";
-import { resourcePath } from "./resource-path.ts";
+import { toResourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 import {
   errorsReadAnnotation,
@@ -22,14 +22,14 @@ const triesMax = 3;
 /** Metadata alone is small. */
 const pageItemsMax = 500;
 
-type Change = (kept: KeptHistory | null) => KeptHistory | null;
+type Change = (kept: StoredHistory | null) => StoredHistory | null;
 
 interface Address {
   readonly namespace: string;
   readonly name: string;
 }
 
-interface Sweep {
+interface SweepOptions {
   /** True if a stream writes the history at this address, or has still to write its end. */
   readonly isKept: (address: Address) => boolean;
   /** True if the history stays although it has ended, because it has the past of histories that go on. */
@@ -52,8 +52,8 @@ export class KubernetesHistoryStore implements HistoryStore {
     this.#shard = shard;
   }
 
-  update(place: HistoryPlace, change: Change, signal: AbortSignal): Promise<void> {
-    return this.#update({ namespace: place.namespace, name: historyName(place) }, change, signal);
+  update(location: HistoryIdentity, change: Change, signal: AbortSignal): Promise<void> {
+    return this.#update({ namespace: location.namespace, name: toHistoryName(location) }, change, signal);
   }
 
   /**
@@ -62,13 +62,13 @@ export class KubernetesHistoryStore implements HistoryStore {
    * It writes those of an earlier version again, without what their errors may quote of a Secret, and those that name another Lease.
    * It looks at all of them, and then throws the first error.
    */
-  async sweep({ isKept, isContinued, isGranted, now }: Sweep, signal: AbortSignal): Promise<void> {
+  async sweep({ isKept, isContinued, isGranted, now }: SweepOptions, signal: AbortSignal): Promise<void> {
     const errors: unknown[] = [];
     for (const { metadata } of await this.#listMetadata(signal)) {
       const { namespace = "", name, resourceVersion, annotations } = metadata;
       const address = { namespace, name };
       const endedMs = Date.parse(annotations?.[historyEndAnnotation] ?? "");
-      const mark: Change = (kept) => {
+      const markUnused: Change = (kept) => {
         const unkeptMs = isKept(address) || kept?.history.deletedMs !== undefined ? undefined : (kept?.unkeptMs ?? now);
         return kept === null || kept.unkeptMs === unkeptMs ? null : { ...kept, unkeptMs };
       };
@@ -77,9 +77,9 @@ export class KubernetesHistoryStore implements HistoryStore {
       const markGrant: Change = (kept) => kept && { ...kept, history: { ...kept.history, isGranted: hasGrant || undefined } };
       try {
         if (hasGrant !== undefined && hasGrant !== showsGrant) await this.#update(address, markGrant, signal);
-        if (isKept(address) !== Number.isNaN(endedMs)) await this.#update(address, mark, signal);
-        else if (now - endedMs >= endedHistoryKeptMs && isContinued?.(address) !== true)
-          await this.#client.delete(resourcePath(resources.rolloutHistories, address), {
+        if (isKept(address) !== Number.isNaN(endedMs)) await this.#update(address, markUnused, signal);
+        else if (now - endedMs >= endedHistoryRetentionMs && isContinued?.(address) !== true)
+          await this.#client.delete(toResourcePath(resources.rolloutHistories, address), {
             signal,
             preconditions: { resourceVersion },
           });
@@ -96,13 +96,15 @@ export class KubernetesHistoryStore implements HistoryStore {
     const objects: KubernetesObject[] = [];
     const onItem = (object: unknown) => objects.push({ metadata: (object as KubernetesObject).metadata });
     const query = { limit: pageItemsMax, labelSelector: `${historyShardLabel}=${this.#shard}` };
-    await listPages(this.#client, resourcePath(resources.rolloutHistories), { signal, query, isMetadataEnough: true, onItem });
+    await listPages(this.#client, toResourcePath(resources.rolloutHistories), { signal, query, isMetadataOnly: true, onItem });
     return objects;
   }
 
   async #update(address: Address, change: Change, signal: AbortSignal): Promise<void> {
     for (let tries = 1; ; tries += 1) {
-      const stored = await this.#client.get(resourcePath(resources.rolloutHistories, address), { signal }).catch(nullIfNotFound);
+      const stored = await this.#client
+        .get(toResourcePath(resources.rolloutHistories, address), { signal })
+        .catch(nullIfNotFound);
       const before = stored && fromHistoryObject(stored);
       // A history that has come from another shard must name this one's Lease, even if nothing else is new.
       const kept = change(before) ?? (stored?.metadata.annotations?.[historyLeaseAnnotation] === this.#lease ? null : before);
@@ -110,27 +112,27 @@ export class KubernetesHistoryStore implements HistoryStore {
         if (kept !== null) await this.#write(kept, stored, signal);
         return;
       } catch (error) {
-        const isOvertaken = hasStatus(error, 409) || (stored !== null && hasStatus(error, 404));
-        if (!isOvertaken || tries >= triesMax) throw error;
+        const isConflict = hasStatus(error, 409) || (stored !== null && hasStatus(error, 404));
+        if (!isConflict || tries >= triesMax) throw error;
       }
     }
   }
 
   /** Keeps the labels and annotations that others, such as a backup tool, have put on the object. */
-  async #write(kept: KeptHistory, stored: KubernetesObject | null, signal: AbortSignal): Promise<void> {
+  async #write(kept: StoredHistory, stored: KubernetesObject | null, signal: AbortSignal): Promise<void> {
     const object = toHistoryObject({ ...kept, history: { ...kept.history, lease: this.#lease } }, this.#shard);
     const { namespace, name, labels, annotations } = object.metadata;
-    const options = { signal, isMetadataEnough: true };
+    const options = { signal, isMetadataOnly: true };
     if (stored === null) {
-      await this.#client.create(resourcePath(resources.rolloutHistories, { namespace }), object, options);
+      await this.#client.create(toResourcePath(resources.rolloutHistories, { namespace }), object, options);
       return;
     }
-    const { [historyEndAnnotation]: _former, [historyGrantAnnotation]: _grant, ...others } = stored.metadata.annotations ?? {};
+    const { [historyEndAnnotation]: _end, [historyGrantAnnotation]: _grant, ...others } = stored.metadata.annotations ?? {};
     const metadata = {
       ...stored.metadata,
       labels: { ...stored.metadata.labels, ...labels },
       annotations: { ...others, ...annotations },
     };
-    await this.#client.replace(resourcePath(resources.rolloutHistories, { namespace, name }), { ...object, metadata }, options);
+    await this.#client.replace(toResourcePath(resources.rolloutHistories, { namespace, name }), { ...object, metadata }, options);
   }
 }

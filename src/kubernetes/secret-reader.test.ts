@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { startMs, useSimulatedCluster, write } from "../../test/support/kubernetes/simulated-cluster.ts";
-import { isKubeconfigAmong } from "../core/fleet/is-kubeconfig.ts";
-import { readableClusters } from "./readable-clusters.ts";
+import { isClusterKubeconfig } from "../core/fleet/is-kubeconfig.ts";
+import { listReadableClusters } from "./readable-clusters.ts";
 import { SecretReader } from "./secret-reader.ts";
 
 const cluster = useSimulatedCluster();
@@ -13,7 +13,7 @@ const encoded = (text: string) => Buffer.from(text).toString("base64");
 
 function newReader(signal = new AbortController().signal, requiresLabel = false): SecretReader {
   const isKubeconfig = async (namespace: string, name: string) =>
-    isKubeconfigAmong(await readableClusters(cluster().client, signal), namespace, name);
+    isClusterKubeconfig(await listReadableClusters(cluster().client, signal), namespace, name);
   return new SecretReader({ client: cluster().client, policy: { requiresLabel, isKubeconfig }, signal });
 }
 

@@ -1,11 +1,11 @@
-import { type RawObject, objectOf } from "../core/fleet/raw-value.ts";
+import { type RawObject, toObject } from "../core/fleet/raw-value.ts";
 import type { SecretReference } from "../core/notification/rule.ts";
 import { SecretMissingError } from "../secrets/secret-missing-error.ts";
-import { type SecretPolicy, refusalOf } from "../secrets/secret-refusal.ts";
+import { type SecretPolicy, checkSecretPolicy } from "../secrets/secret-policy.ts";
 import type { KubernetesClient } from "./client.ts";
 import { nullIfNotFound } from "./kubernetes-error.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
-import { resourcePath } from "./resource-path.ts";
+import { toResourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 
 /**
@@ -18,7 +18,7 @@ export class SecretReader {
   /** Aborts all reads. */
   readonly #signal: AbortSignal;
   /** The requests in flight; at most one for each Secret that a destination names. */
-  readonly #underWay = new Map<string, Promise<KubernetesObject>>();
+  readonly #inFlight = new Map<string, Promise<KubernetesObject>>();
 
   constructor({ client, policy, signal }: { client: KubernetesClient; policy: SecretPolicy; signal: AbortSignal }) {
     this.#policy = policy;
@@ -31,29 +31,33 @@ export class SecretReader {
    * KubernetesError for any other failure. No error contains a value.
    */
   async read(reference: SecretReference): Promise<string> {
-    const secret = await this.#get(resourcePath(resources.secrets, reference)).catch(nullIfNotFound);
-    return await valueIn(secret && objectOf(secret), reference, this.#policy);
+    const secret = await this.#get(toResourcePath(resources.secrets, reference)).catch(nullIfNotFound);
+    return await getSecretValue(secret && toObject(secret), reference, this.#policy);
   }
 
   #get(path: string): Promise<KubernetesObject> {
-    const underWay = this.#underWay.get(path);
-    if (underWay !== undefined) return underWay;
-    const answer = this.#client.get(path, { signal: this.#signal });
-    this.#underWay.set(path, answer);
-    const forget = () => this.#underWay.delete(path);
-    answer.then(forget, forget);
-    return answer;
+    const inFlight = this.#inFlight.get(path);
+    if (inFlight !== undefined) return inFlight;
+    const request = this.#client.get(path, { signal: this.#signal });
+    this.#inFlight.set(path, request);
+    const remove = () => this.#inFlight.delete(path);
+    request.then(remove, remove);
+    return request;
   }
 }
 
 /** The value of a key. `secret` is null if it does not exist. Throws SecretMissingError. */
-export async function valueIn(secret: RawObject | null, reference: SecretReference, policy: SecretPolicy): Promise<string> {
+export async function getSecretValue(
+  secret: RawObject | null,
+  reference: SecretReference,
+  policy: SecretPolicy,
+): Promise<string> {
   if (secret === null) throw new SecretMissingError(reference);
-  const refusal = await refusalOf(secret, policy);
-  if (refusal !== null) throw new SecretMissingError(reference, refusal);
+  const rejection = await checkSecretPolicy(secret, policy);
+  if (rejection !== null) throw new SecretMissingError(reference, rejection);
   const { key } = reference;
-  const value = objectOf(secret["data"])[key];
+  const value = toObject(secret["data"])[key];
   if (typeof value !== "string")
-    throw new SecretMissingError(reference, { fault: "noKey", text: `has no key "${key}". Add the key` });
+    throw new SecretMissingError(reference, { problem: "noKey", text: `has no key "${key}". Add the key` });
   return Buffer.from(value, "base64").toString();
 }

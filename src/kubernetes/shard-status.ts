@@ -15,8 +15,8 @@ export interface ShardStatus {
 export type ShardStatuses = Readonly<Record<string, ShardStatus>>;
 
 /** Combines all shards: the sum of their streams, the latest send time, and the first error, starting with this shard. */
-export function joinShards(own: ShardStatus, others: ShardStatuses): ShardStatus {
-  const named = Object.entries(others).map(([shard, it]) => ({ ...it, message: `${nameOf(shard)}: ${it.message}` }));
+export function mergeShardStatuses(own: ShardStatus, others: ShardStatuses): ShardStatus {
+  const named = Object.entries(others).map(([shard, it]) => ({ ...it, message: `${describeShard(shard)}: ${it.message}` }));
   const all = [own, ...named];
   const sum = (count: keyof ShardStatus["streams"]) => all.reduce((total, { streams }) => total + streams[count], 0);
   const { reason, message } = all.find((it) => it.reason !== "") ?? own;
@@ -29,6 +29,6 @@ export function joinShards(own: ShardStatus, others: ShardStatuses): ShardStatus
   };
 }
 
-function nameOf(shard: string): string {
+function describeShard(shard: string): string {
   return shard === "" ? "the GitRepos without a shard" : `shard ${shard}`;
 }

@@ -1,8 +1,8 @@
-import { SecretValueUsers } from "../core/fleet/errors/error-source.ts";
-import { forShard } from "../core/fleet/for-shard.ts";
-import { recordKindOf } from "../core/fleet/helm-op.ts";
+import { SecretValueTracker } from "../core/fleet/errors/error-source.ts";
+import { filterByShard } from "../core/fleet/filter-by-shard.ts";
+import { toRecordKind } from "../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind, FleetRecord, RecordChange } from "../core/fleet/record.ts";
-import { project } from "../core/fleet/project.ts";
+import { projectObject } from "../core/fleet/project.ts";
 import type { NotificationIdentity } from "../core/notification/rule.ts";
 import type { NotificationChange } from "../core/active-rules/change-notifications.ts";
 import { readSavedSpec } from "../core/notification/resolving/spec-in-effect.ts";
@@ -11,10 +11,10 @@ import type { KubernetesClient } from "./client.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
 import { Reflector, type ReflectorProblem } from "./reflector.ts";
 import type { ReflectorStats } from "./reflector-stats.ts";
-import { type KubernetesResource, resourcePath } from "./resource-path.ts";
+import { type KubernetesResource, toResourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
-import { KnownVersions } from "./versions/bundle-versions.ts";
-import { type SpanOptions, followSpan } from "./watched-span.ts";
+import { BundleContentCache } from "./versions/bundle-versions.ts";
+import { type WatchedIntervalOptions, trackWatchedInterval } from "./watched-interval.ts";
 
 export interface WatchFleetOptions {
   readonly client: KubernetesClient;
@@ -29,7 +29,7 @@ export interface WatchFleetOptions {
   /** Fleet's `agentCheckinInterval`, which is not in any watched object. */
   readonly checkinIntervalMs?: number;
   /** Kinds that cannot be read here (missing-kinds.ts): they are not followed. */
-  readonly without?: ReadonlyMap<FleetObjectKind, unknown>;
+  readonly unreadableKinds?: ReadonlyMap<FleetObjectKind, unknown>;
   readonly onFleetChange: (change: FleetChange) => void;
   readonly onNotificationChange: (change: NotificationChange) => void;
   /** Called when a problem keeps one of the caches from being up to date: once, until `onRecovered`. */
@@ -43,14 +43,14 @@ export interface FleetWatch {
   /** By plural, for metrics. */
   readonly reflectors: readonly { readonly plural: string; readonly stats: ReflectorStats; readonly size: () => number }[];
   /** Reports for which time the health and the check-ins of the clusters are known. Call it once `synced`. */
-  followSpan(options: Omit<SpanOptions, "clock">): void;
+  trackWatchedInterval(options: Omit<WatchedIntervalOptions, "clock">): void;
   /** Stops reporting immediately. Resolves when no request is in flight. */
   stop(): Promise<void>;
 }
 
 const shardLabel = "fleet.cattle.io/shard-ref";
 
-interface FollowedKind {
+interface WatchedKind {
   readonly resource: KubernetesResource;
   readonly isSharded: boolean;
   /** True if Signalman can work without this kind. */
@@ -58,10 +58,10 @@ interface FollowedKind {
 }
 
 /**
- * The watched Fleet kinds, Clusters first. `isSharded`: the shard label selects the objects to watch. All shards watch all GitRepos and
- * HelmOps, but only one shard reports on each (`forShard`).
+ * The watched Fleet kinds, Clusters first. `isSharded`: the shard label selects the objects to watch. All shards watch all
+ * GitRepos and HelmOps, but only one shard reports on each (`filterByShard`).
  */
-export const fleetKinds: Readonly<Record<FleetObjectKind, FollowedKind>> = {
+export const fleetKinds: Readonly<Record<FleetObjectKind, WatchedKind>> = {
   Cluster: { resource: resources.clusters, isSharded: false },
   ClusterGroup: { resource: resources.clusterGroups, isSharded: false },
   GitRepo: { resource: resources.gitRepos, isSharded: false },
@@ -77,20 +77,20 @@ const notificationKinds: Readonly<Record<NotificationIdentity["kind"], Kubernete
 };
 
 /** `without`: what `missingKinds` found. */
-export function kindsWithout(without: ReadonlyMap<FleetObjectKind, unknown> = new Map()): readonly NamedKind[] {
-  const all = Object.entries(fleetKinds) as [FleetObjectKind, FollowedKind][];
-  return all.filter(([kind]) => !without.has(kind)).map(([kind, followed]) => ({ kind, ...followed }));
+export function listFleetKinds(excluded: ReadonlyMap<FleetObjectKind, unknown> = new Map()): readonly NamedKind[] {
+  const all = Object.entries(fleetKinds) as [FleetObjectKind, WatchedKind][];
+  return all.filter(([kind]) => !excluded.has(kind)).map(([kind, watched]) => ({ kind, ...watched }));
 }
 
-type NamedKind = FollowedKind & { readonly kind: FleetObjectKind };
-type StartedKind = NamedKind & { readonly secretValueUsers: SecretValueUsers; readonly after: Promise<unknown> | undefined };
+type NamedKind = WatchedKind & { readonly kind: FleetObjectKind };
+type StartedKind = NamedKind & { readonly secretValueUsers: SecretValueTracker; readonly after: Promise<unknown> | undefined };
 
 /** Starts a reflector for each kind. Clusters are listed first, because they show whose errors may quote `templateValues`. */
 export function startReflectors<Record>(
   kinds: readonly NamedKind[],
   start: (kind: StartedKind) => Reflector<Record>,
 ): readonly { readonly plural: string; readonly reflector: Reflector<Record> }[] {
-  const secretValueUsers = new SecretValueUsers();
+  const secretValueUsers = new SecretValueTracker();
   let after: Promise<unknown> | undefined;
   return kinds.map((it) => {
     const reflector = start({ ...it, secretValueUsers, after });
@@ -102,7 +102,7 @@ export function startReflectors<Record>(
 /** Watches all objects that Signalman needs and reports their changes. Fleet objects are reduced to records. Starts at once. */
 export function watchFleet(options: WatchFleetOptions): FleetWatch {
   const started = [
-    ...startReflectors(kindsWithout(options.without), (it) => reflectFleetKind(it, options)),
+    ...startReflectors(listFleetKinds(options.unreadableKinds), (it) => reflectFleetKind(it, options)),
     ...Object.entries(notificationKinds).map(([kind, resource]) => ({
       plural: resource.plural,
       reflector: reflectNotifications(kind as NotificationIdentity["kind"], resource, options),
@@ -110,11 +110,12 @@ export function watchFleet(options: WatchFleetOptions): FleetWatch {
   ];
   const stopping = new AbortController();
   const healthPlurals = new Set<string>([resources.bundleDeployments.plural, resources.clusters.plural]);
-  const ofHealth = started.filter((it) => healthPlurals.has(it.plural)).map((it) => it.reflector);
+  const healthReflectors = started.filter((it) => healthPlurals.has(it.plural)).map((it) => it.reflector);
   return {
     synced: Promise.all(started.map(({ reflector }) => reflector.synced)).then((all) => all.every(Boolean)),
     reflectors: started.map(({ plural, reflector }) => ({ plural, stats: reflector.stats, size: () => reflector.size })),
-    followSpan: (asked) => void followSpan(ofHealth, { ...asked, clock: options.clock }, stopping.signal),
+    trackWatchedInterval: (intervalOptions) =>
+      void trackWatchedInterval(healthReflectors, { ...intervalOptions, clock: options.clock }, stopping.signal),
     async stop() {
       stopping.abort();
       await Promise.all(started.map(({ reflector }) => reflector.stop()));
@@ -123,22 +124,22 @@ export function watchFleet(options: WatchFleetOptions): FleetWatch {
 }
 
 function reflectFleetKind(
-  { kind, resource, isSharded, secretValueUsers, after }: StartedKind,
+  { kind, resource, isSharded, secretValueUsers: secretValueTracker, after }: StartedKind,
   options: WatchFleetOptions,
 ): Reflector<FleetRecord> {
   const { shard, checkinIntervalMs, onFleetChange } = options;
-  const report = (change: RecordChange) => onFleetChange(shard === null ? change : forShard(change, shard));
-  const versions = new KnownVersions();
+  const report = (change: RecordChange) => onFleetChange(shard === null ? change : filterByShard(change, shard));
+  const versions = new BundleContentCache();
   return new Reflector<FleetRecord>({
-    ...shared(resource, options),
+    ...getCommonOptions(resource, options),
     after,
     ...(isSharded && shard !== null ? { labelSelector: shard === "" ? `!${shardLabel}` : `${shardLabel}=${shard}` } : {}),
-    project: (object) => project(object, { kind, checkinIntervalMs, secretValueUsers, contentOf: versions.of }),
+    project: (object) => projectObject(object, { kind, checkinIntervalMs, secretValueTracker, readContent: versions.get }),
     onChange(change) {
       if (change.kind === "put") return report({ kind: "put", record: change.record });
-      secretValueUsers.forget(change.uid);
-      versions.forget(change.uid);
-      report({ kind: "remove", recordKind: recordKindOf(kind), uid: change.uid });
+      secretValueTracker.delete(change.uid);
+      versions.delete(change.uid);
+      report({ kind: "remove", recordKind: toRecordKind(kind), uid: change.uid });
     },
   });
 }
@@ -155,7 +156,7 @@ function reflectNotifications(
 ): Reflector<KubernetesObject> {
   const reported = new Map<string, { notification: NotificationIdentity; generation: number | undefined; saved: number }>();
   return new Reflector<KubernetesObject>({
-    ...shared(resource, options),
+    ...getCommonOptions(resource, options),
     project: (object) => ({ ...(object as KubernetesObject), kind }),
     onChange: (change) => {
       const before = reported.get(change.uid);
@@ -174,7 +175,7 @@ function reflectNotifications(
   });
 }
 
-function shared(resource: KubernetesResource, { client, clock, random, onProblem, onRecovered }: WatchFleetOptions) {
-  const path = resourcePath(resource);
+function getCommonOptions(resource: KubernetesResource, { client, clock, random, onProblem, onRecovered }: WatchFleetOptions) {
+  const path = toResourcePath(resource);
   return { client, clock, random, path, onProblem, onRecovered: () => onRecovered(path) };
 }

@@ -14,7 +14,7 @@ export interface GitHost<Hosted extends HostedRepository = HostedRepository> {
   /** Rejects without a request if the repository is on another host. `signal` ends all requests of the result. */
   open(repository: Repository, signal: AbortSignal): Promise<Hosted>;
   /** The meaning of an error from `open` or from its result. `now` is when the error was seen, in milliseconds. */
-  failureOf(error: unknown, now: number): HostFailure;
+  classifyError(error: unknown, now: number): HostFailure;
 }
 
 /** One repository, for one message or question. No method retries: core/delivery does. */
@@ -47,12 +47,12 @@ export interface HostGit {
    * list of files, or if it is beyond our own limits (hosts/shared/file-diffs.ts).
    */
   diff(sha: string): Promise<readonly FileDiff[] | null>;
-  /** The same, but it keeps its answers in `recall`. A question that is asked again then repeats only what can have changed. */
-  remembering?(recall: Recall): HostGit;
+  /** The same, but it keeps its answers in `cache`. A question that is asked again then repeats only what can have changed. */
+  withCache?(cache: QueryCache): HostGit;
 }
 
 /** Returns the answer that was kept under `key` for this account and repository, or asks and keeps it. Keeps no failure. */
-export type Recall = <Answer>(key: string, ask: () => Promise<Answer>) => Promise<Answer>;
+export type QueryCache = <Result>(key: string, fetch: () => Promise<Result>) => Promise<Result>;
 
 export interface FileDiff {
   readonly path: string;
@@ -99,7 +99,11 @@ export interface HostStatuses {
   /** The id of the status that `find` returns; 0 if there is none. A later status of the commit has a greater id. */
   newestId(sha: string, context: string): Promise<number>;
   /** Returns the status's id; 0 if it was written, but the answer was cut off. */
-  write(sha: string, status: HostStatus, about: { readonly gitRepo: FollowedRef; readonly worth: Worth }): Promise<number>;
+  write(
+    sha: string,
+    status: HostStatus,
+    about: { readonly gitRepo: FollowedRef; readonly priority: WritePriority },
+  ): Promise<number>;
 }
 
 export interface HostStatus extends CommitState {
@@ -112,9 +116,9 @@ export type FollowedRef = Pick<MessageGitRepo, "branch" | "revision">;
 
 export interface HostComments {
   /** The body as the host will keep it, changed so that the host runs no part of it as a command. Write only such bodies. */
-  asText(body: string): string;
+  sanitizeBody(body: string): string;
   /** The comments of this account on a pull request, oldest first. */
-  own(pullRequest: number): AsyncIterable<OwnComment>;
+  listOwn(pullRequest: number): AsyncIterable<OwnComment>;
   /** Returns the comment's id; null if it was written, but the answer was cut off. */
   create(comment: CommentWrite): Promise<number | null>;
   /** Refused with 404 if the comment was deleted. */
@@ -129,18 +133,18 @@ export interface OwnComment {
 export interface CommentWrite {
   readonly pullRequest: number;
   readonly body: string;
-  readonly worth: Worth;
+  readonly priority: WritePriority;
 }
 
 /** The priority of a write, highest first: a commit's outcome, the same outcome on an older commit, a pending status, one edit of a comment for all GitRepos that are not changed, any other write for such a GitRepo. */
-export type Worth = "outcome" | "older" | "pending" | "unchangedRows" | "unchanged";
+export type WritePriority = "outcome" | "older" | "pending" | "unchangedRows" | "unchanged";
 
 /**
  * The ways in which a request to a host can fail:
  *
  * - noAccess: there are no usable credentials, or egress is refused. `code` says which.
- * - limited: a rate limit; wait until `untilMs`. With `hasNoRoom`, our own write budget held the request back, and other writes
- *   may continue.
+ * - limited: a rate limit; wait until `untilMs`. With `isOverBudget`, our own write budget held the request back, and other
+ *   writes may continue.
  * - lost: no response, or a passing error. `mayHaveArrived` is false if it had no effect for certain. After `settledMs` the
  *   request can no longer take effect. With `isUntrusted`, the certificate's CA is unknown, and waiting does not help.
  * - refused: a retry would get the same response. `status` is an HTTP status. `only` is set if the rest of the repository still
@@ -148,7 +152,7 @@ export type Worth = "outcome" | "older" | "pending" | "unchangedRows" | "unchang
  */
 export type HostFailure =
   | { readonly kind: "noAccess"; readonly code: "NotInstalled" | "SecretMissing" | "EgressRefused"; readonly reason: string }
-  | { readonly kind: "limited"; readonly untilMs: number; readonly hasNoRoom?: true; readonly reason: string }
+  | { readonly kind: "limited"; readonly untilMs: number; readonly isOverBudget?: true; readonly reason: string }
   | {
       readonly kind: "lost";
       readonly mayHaveArrived: boolean;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { safeText } from "../core/fleet/errors/read-error.ts";
-import { withoutSecrets } from "./without-secrets.ts";
+import { sanitizeError } from "../core/fleet/errors/read-error.ts";
+import { redactSecrets } from "./redact-secrets.ts";
 
 const claims = Buffer.from(JSON.stringify({ made: "up ".repeat(80) })).toString("base64url");
 const token = `ghs_12345_eyJhbGciOiJFUzI1NiJ9.${claims}.made-up_signature-`;
@@ -13,5 +13,5 @@ test.each([
   [`authorization: bearer ${token}`, "authorization: bearer ***"],
   [`it begins with ${token.slice(0, 60)}`, "it begins with ***"],
 ])("a token of the form ghs_APPID_JWT is masked whole, in a log and in an error of Fleet: case %#", (text, masked) => {
-  expect([withoutSecrets(text), safeText(text, false)]).toEqual([masked, masked]);
+  expect([redactSecrets(text), sanitizeError(text, false)]).toEqual([masked, masked]);
 });

@@ -8,10 +8,10 @@ import type { SecretReference } from "../core/notification/rule.ts";
  * - reserved: it holds a cluster's own credentials or values.
  * - outOfReach: Signalman's account may not read it.
  */
-export type SecretFault = "absent" | "noKey" | "unlabelled" | "reserved" | "outOfReach";
+export type SecretProblem = "absent" | "noKey" | "unlabelled" | "reserved" | "outOfReach";
 
 export interface SecretFinding {
-  readonly fault: SecretFault;
+  readonly problem: SecretProblem;
   /** It follows the Secret's name, and ends with the remedy. */
   readonly text: string;
 }
@@ -22,17 +22,17 @@ export class SecretMissingError extends Error {
   readonly code = "SecretMissing";
   readonly finding: SecretFinding;
 
-  constructor({ namespace, name, key }: SecretReference, finding: SecretFinding = absent(key)) {
+  constructor({ namespace, name, key }: SecretReference, finding: SecretFinding = createAbsentFinding(key)) {
     super(`Secret ${namespace}/${name} ${finding.text}; Signalman checks again within a minute.`);
     this.finding = finding;
   }
 }
 
-export function outOfReach(namespace: string): SecretFinding {
+export function createForbiddenFinding(namespace: string): SecretFinding {
   const text = `cannot be read. Grant "get" on it to Signalman's ServiceAccount: with Helm, add ${namespace} to secrets.namespaces`;
-  return { fault: "outOfReach", text };
+  return { problem: "outOfReach", text };
 }
 
-function absent(key: string): SecretFinding {
-  return { fault: "absent", text: `does not exist. Create it with the key "${key}"` };
+function createAbsentFinding(key: string): SecretFinding {
+  return { problem: "absent", text: `does not exist. Create it with the key "${key}"` };
 }

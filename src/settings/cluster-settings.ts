@@ -3,11 +3,11 @@ import { parseName } from "./setting-values.ts";
 import type { Subcommand } from "./subcommands.ts";
 
 /** The subcommands that show the GitRepos of one namespace, or of all. */
-const listing: readonly Subcommand[] = ["doctor", "status", "history", "board"];
+const listCommands: readonly Subcommand[] = ["doctor", "status", "history", "board"];
 /** The subcommands for which a namespace is that of GitRepos. For the other two, it is Signalman's own. */
-const ofGitRepos: readonly Subcommand[] = ["render", "send", "explain", "record", ...listing];
-const all: readonly Subcommand[] = ["run", "setup", ...ofGitRepos];
-const namespaceOfFiles =
+const gitRepoCommands: readonly Subcommand[] = ["render", "send", "explain", "record", ...listCommands];
+const clusterCommands: readonly Subcommand[] = ["run", "setup", ...gitRepoCommands];
+const fileNamespaceHelp =
   "Namespace for --gitrepo and for Notifications without a namespace. Default for the sample: fleet-default.";
 
 /** The part of `settingsTable` that chooses a cluster and a namespace. Its flags are spelled as in kubectl. */
@@ -16,13 +16,13 @@ export const clusterSettings = {
     flag: "kubeconfig",
     variable: "KUBECONFIG",
     placeholder: "FILE",
-    usedBy: all,
+    usedBy: clusterCommands,
     description: "Kubeconfig of the management cluster. Default: the Pod's service account, or ~/.kube/config.",
   },
   kubeContext: {
     flag: "context",
     placeholder: "NAME",
-    usedBy: all,
+    usedBy: clusterCommands,
     description: "Kubeconfig context. Default: the current context.",
   },
   namespace: {
@@ -48,11 +48,11 @@ export const clusterSettings = {
     short: "n",
     placeholder: "NAME",
     parse: parseName({ max: 63 }),
-    usedBy: ofGitRepos,
+    usedBy: gitRepoCommands,
     description: "Namespace of the GitRepos. Default: all.",
     descriptionFor: {
-      render: namespaceOfFiles,
-      send: namespaceOfFiles,
+      render: fileNamespaceHelp,
+      send: fileNamespaceHelp,
       history: "Namespace of the GitRepos. Default: the current namespace, or all namespaces if it has no history.",
       explain: "Namespace of the GitRepo. Default: the current namespace. If it has no GitRepos, all namespaces are searched.",
       board: "Namespace of the GitRepos. Default: the current namespace.",
@@ -62,7 +62,7 @@ export const clusterSettings = {
     flag: "all-namespaces",
     short: "A",
     fallback: false,
-    usedBy: listing,
+    usedBy: listCommands,
     description: "Shows GitRepos in all namespaces.",
   },
 } as const satisfies Readonly<Record<string, Setting>>;

@@ -3,7 +3,7 @@
  * never become code (src/core/template/why-templates-run-no-code.md). Node's `--disallow-code-generation-from-strings` turns it
  * off.
  */
-export function generatesCode(): boolean {
+export function canGenerateCode(): boolean {
   try {
     Reflect.construct(Function, ["return 1"]);
     return true;

@@ -1,4 +1,4 @@
-import { parseCommitAsTyped, parsePullRequest } from "./change-values.ts";
+import { parseCommitReference, parsePullRequest } from "./change-values.ts";
 import type { Setting } from "./setting.ts";
 import { parseInteger, parseOneOf, parseUrl } from "./setting-values.ts";
 
@@ -21,7 +21,7 @@ export const historySettings = {
     usedBy: ["status", "history", "doctor"],
     description: "Output format: text, wide (untruncated text) or json. Default: text.",
   },
-  askedPullRequest: {
+  queryPullRequest: {
     flag: "pull-request",
     placeholder: "NUMBER",
     parse: parsePullRequest,
@@ -29,21 +29,21 @@ export const historySettings = {
     usedBy: ["status"],
     description: "Shows where a pull request is deployed. Accepts 12, '#12', acme/shop#12 or a URL.",
   },
-  askedCommit: {
+  queryCommit: {
     flag: "commit",
     placeholder: "SHA",
-    parse: parseCommitAsTyped,
+    parse: parseCommitReference,
     fallback: null,
     usedBy: ["status"],
     description: "Shows where a commit is deployed. Accepts a SHA (at least 4 characters), a URL or a HelmOp chart version.",
   },
-  askedCluster: {
+  queryCluster: {
     flag: "cluster",
     placeholder: "NAME",
     usedBy: ["status"],
     description: "Shows what is deployed on a downstream cluster. Accepts its Rancher or Fleet name.",
   },
-  askedTime: {
+  queryTime: {
     flag: "at",
     placeholder: "TIME",
     usedBy: ["history"],

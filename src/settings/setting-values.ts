@@ -2,7 +2,7 @@ import { formatDuration, parseDuration } from "../core/fields/duration.ts";
 import { parseFullOrBareName } from "../core/fleet/helm-op.ts";
 import { parseRepository } from "../core/git/parse-repository.ts";
 import type { RepositoryGrant } from "../core/notification/resolving/repository-policy.ts";
-import { nearest } from "../core/text/suggest.ts";
+import { findClosestMatch } from "../core/text/suggest.ts";
 import { type HostName, hostNames } from "../core/destination/host-names.ts";
 
 /** Parsers of setting values. Each throws an Error whose message completes a sentence such as `PORT "x" …`. */
@@ -19,8 +19,8 @@ export function parseOneOf<T extends string>(values: readonly T[]): (text: strin
   return (text) => {
     const value = values.find((it) => it === text);
     if (value !== undefined) return value;
-    const meant = nearest(text, values);
-    throw new Error(`is not one of ${values.join(", ")}.${meant === null ? "" : ` Did you mean "${meant}"?`}`);
+    const suggestion = findClosestMatch(text, values);
+    throw new Error(`is not one of ${values.join(", ")}.${suggestion === null ? "" : ` Did you mean "${suggestion}"?`}`);
   };
 }
 
@@ -78,8 +78,8 @@ export function parseGitRepoName(text: string): { readonly namespace: string; re
 export function parseRepositoryName(text: string): { readonly owner: string; readonly name: string } | null {
   const [, owner, name] = /^(\w[\w.-]{0,99}(?:\/\w[\w.-]{0,99})*)\/([A-Za-z0-9_.-]{1,100})$/.exec(text) ?? [];
   if (owner !== undefined && name !== undefined && !/^\.\.?$/.test(name)) return { owner, name };
-  const meant = parseRepository(text);
-  const example = meant === null ? "such as acme/shop" : `in this case ${meant.owner}/${meant.name}`;
+  const parsedUrl = parseRepository(text);
+  const example = parsedUrl === null ? "such as acme/shop" : `in this case ${parsedUrl.owner}/${parsedUrl.name}`;
   throw new Error(
     `must have the format OWNER/NAME, ${example}. For a host other than github.com, set GITHUB_API_URL, or --git-host and --api-url.`,
   );

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import type { Setting } from "./setting.ts";
-import { describeSetting, helpOf, overview } from "./settings-help.ts";
+import { describeSetting, formatSubcommandHelp, formatOverviewHelp } from "./settings-help.ts";
 import { settingsTable } from "./settings-table.ts";
 import { readSettings } from "./settings.ts";
 import { subcommands, subcommandTexts } from "./subcommands.ts";
@@ -16,7 +16,7 @@ function splitArguments(example: string): readonly string[] {
 }
 
 test("the overview has one short line for each subcommand, in the order of use", () => {
-  const lines = overview().trimEnd().split("\n");
+  const lines = formatOverviewHelp().trimEnd().split("\n");
   const listed = lines.flatMap((it) => /^ {2}(\w+) {2,}\S/.exec(it)?.[1] ?? []);
   expect(listed).toEqual(subcommands);
   expect([...listed.slice(0, 3), listed.at(-1)]).toEqual(["demo", "doctor", "setup", "run"]);
@@ -25,7 +25,7 @@ test("the overview has one short line for each subcommand, in the order of use",
 });
 
 describe.each(subcommands)("the help of %s", (subcommand) => {
-  const help = helpOf(subcommand);
+  const help = formatSubcommandHelp(subcommand);
   const used = settings.filter((it) => it.usedBy.includes(subcommand));
 
   test("has examples that the settings reader accepts, each with the required flags", () => {
@@ -60,10 +60,10 @@ describe.each(subcommands)("the help of %s", (subcommand) => {
 });
 
 test("required flags are in the usage line, and own flags come before shared ones", () => {
-  expect(helpOf("send")).toMatch(/^Usage: signalman send FILE… --event EVENT \[FLAGS\]\n/);
-  expect(helpOf("send")).toMatch(
+  expect(formatSubcommandHelp("send")).toMatch(/^Usage: signalman send FILE… --event EVENT \[FLAGS\]\n/);
+  expect(formatSubcommandHelp("send")).toMatch(
     /\nFlags:\n {2}--event .*\nShared flags:.*--kubeconfig.*--allow-egress.*\nEnvironment variables:/s,
   );
-  expect(helpOf("replay")).toMatch(/^Usage: .* --notification FILE /);
-  expect(helpOf("wait")).toMatch(/^Usage: .* --context NAME /);
+  expect(formatSubcommandHelp("replay")).toMatch(/^Usage: .* --notification FILE /);
+  expect(formatSubcommandHelp("wait")).toMatch(/^Usage: .* --context NAME /);
 });

@@ -1,5 +1,5 @@
 import { clusterSettings } from "./cluster-settings.ts";
-import { formatList } from "./named-list.ts";
+import { formatNamedList } from "./named-list.ts";
 import type { Setting } from "./setting.ts";
 import { settingsTable } from "./settings-table.ts";
 import { type Subcommand, subcommands, subcommandTexts } from "./subcommands.ts";
@@ -8,17 +8,17 @@ const entries: readonly Setting[] = Object.values(settingsTable);
 const width = 100;
 
 /** `signalman --help`. */
-export function overview(): string {
-  const list = formatList(subcommands.map((it) => ({ name: `  ${it}`, description: subcommandTexts[it].summary })));
+export function formatOverviewHelp(): string {
+  const list = formatNamedList(subcommands.map((it) => ({ name: `  ${it}`, description: subcommandTexts[it].summary })));
   return `Usage: signalman SUBCOMMAND [FLAGS]\n\n${list}\n"signalman help SUBCOMMAND" shows examples and flags. "signalman --version" prints the version.\n`;
 }
 
 /** `signalman SUBCOMMAND --help`. */
-export function helpOf(subcommand: Subcommand): string {
+export function formatSubcommandHelp(subcommand: Subcommand): string {
   const { summary, details, examples } = subcommandTexts[subcommand];
   const used = entries.filter((it) => it.usedBy.includes(subcommand));
   const flags = used.filter((it) => it.flag !== undefined);
-  const toRow = (it: Setting) => `  ${callOf(it)}\n${wrap(describeSetting(it, subcommand), 6)}`;
+  const toRow = (it: Setting) => `  ${formatFlagOrVariable(it)}\n${wrap(describeSetting(it, subcommand), 6)}`;
   const sections = Object.entries({
     Examples: examples.map((it) => `  signalman ${subcommand} ${it}`.trimEnd()),
     Flags: flags.filter((it) => !isShared(it)).map(toRow),
@@ -30,7 +30,7 @@ export function helpOf(subcommand: Subcommand): string {
 
 export function formatUsage(subcommand: Subcommand): string {
   const used = entries.filter((it) => it.usedBy.includes(subcommand));
-  const flags = [...used.filter((it) => it.isRequired === true).map(flagOf), used.length === 0 ? "" : "[FLAGS]"];
+  const flags = [...used.filter((it) => it.isRequired === true).map(formatFlag), used.length === 0 ? "" : "[FLAGS]"];
   return ["signalman", subcommand, subcommandTexts[subcommand].operands, ...flags].filter((it) => it !== "").join(" ");
 }
 
@@ -40,18 +40,18 @@ export function describeSetting({ description, descriptionFor }: Setting, subcom
 
 /** kubectl's flags, and those with which a subcommand repeats a setting of the installed Signalman. */
 function isShared(setting: Setting): boolean {
-  const isOfInstall = setting.usedBy.includes("run") && setting.usedBy.length > 1 && setting.descriptionFor === undefined;
-  return isOfInstall || Object.values<Setting>(clusterSettings).includes(setting);
+  const isInstallSetting = setting.usedBy.includes("run") && setting.usedBy.length > 1 && setting.descriptionFor === undefined;
+  return isInstallSetting || Object.values<Setting>(clusterSettings).includes(setting);
 }
 
 /** `--port NUMBER (or PORT)`. */
-function callOf(setting: Setting): string {
+function formatFlagOrVariable(setting: Setting): string {
   const { flag, variable = "" } = setting;
-  return flag === undefined ? variable : flagOf(setting) + (variable && ` (or ${variable})`);
+  return flag === undefined ? variable : formatFlag(setting) + (variable && ` (or ${variable})`);
 }
 
 /** `-n, --namespace NAME`; "" if there is only a variable. */
-export function flagOf({ flag, short, placeholder }: Setting): string {
+export function formatFlag({ flag, short, placeholder }: Setting): string {
   if (flag === undefined) return "";
   return `${short === undefined ? "" : `-${short}, `}--${flag}${placeholder === undefined ? "" : ` ${placeholder}`}`;
 }

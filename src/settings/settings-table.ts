@@ -20,11 +20,11 @@ import { workloadSettings } from "./workload-settings.ts";
 /** A day. A cluster is reported offline only after three intervals. */
 const checkinIntervalMaxMs = 86_400_000;
 
-const gitHub: readonly Subcommand[] = ["run", "render", "send", "explain"];
+const gitHubCommands: readonly Subcommand[] = ["run", "render", "send", "explain"];
 /** The subcommands that match GitRepos to a GitHub host. */
-const gitHubHosts: readonly Subcommand[] = [...gitHub, "replay"];
+const gitHubHostCommands: readonly Subcommand[] = [...gitHubCommands, "replay"];
 /** The subcommands that call addresses from Notifications. */
-const egressGuarded: readonly Subcommand[] = ["run", "send", "explain"];
+const egressCommands: readonly Subcommand[] = ["run", "send", "explain"];
 export const logLevels = ["trace", "debug", "info", "warn", "error", "fatal"] as const;
 
 /**
@@ -82,20 +82,20 @@ export const settingsTable = {
     placeholder: "NUMBER",
     parse: parseInteger({ min: 1, max: Number.MAX_SAFE_INTEGER }),
     fallback: 0,
-    usedBy: gitHub,
+    usedBy: gitHubCommands,
     description: "GitHub App ID.",
   },
   privateKey: {
     variable: "PRIVATE_KEY",
     placeholder: "PEM",
     isSecret: true,
-    usedBy: gitHub,
+    usedBy: gitHubCommands,
     description: "GitHub App private key: PEM, PEM with \\n for newlines, or base64-encoded PEM.",
   },
   privateKeyPath: {
     variable: "PRIVATE_KEY_PATH",
     placeholder: "FILE",
-    usedBy: gitHub,
+    usedBy: gitHubCommands,
     description: "Path to the GitHub App private key.",
   },
   webhookSecret: {
@@ -109,34 +109,34 @@ export const settingsTable = {
     variable: "GITHUB_TOKEN",
     placeholder: "TOKEN",
     isSecret: true,
-    usedBy: [...gitHub, "wait"],
+    usedBy: [...gitHubCommands, "wait"],
     description: "GitHub token, used instead of a GitHub App.",
     descriptionFor: { wait: "Any token that can read commit statuses, such as the workflow token." },
   },
   gheHost: {
     variable: "GHE_HOST",
     placeholder: "HOST",
-    usedBy: [...gitHubHosts, "setup", "wait"],
+    usedBy: [...gitHubHostCommands, "setup", "wait"],
     description: "GitHub Enterprise hostname, such as github.example.com or acme.ghe.com. Default: github.com.",
   },
   gheSshHost: {
     variable: "GHE_SSH_HOST",
     placeholder: "HOST",
     parse: parseHostName,
-    usedBy: gitHubHosts,
+    usedBy: gitHubHostCommands,
     description: "Hostname in the SSH URLs of GitRepos, if it differs from the GitHub hostname.",
   },
   gitHubApiUrl: {
     variable: "GITHUB_API_URL",
     placeholder: "URL",
     parse: parseUrl,
-    usedBy: [...gitHubHosts, "setup", "wait"],
+    usedBy: [...gitHubHostCommands, "setup", "wait"],
     description: "Base URL of the GitHub API. Default: derived from GHE_HOST.",
   },
   extraAuthorities: {
     variable: "NODE_EXTRA_CA_CERTS",
     placeholder: "FILE",
-    usedBy: [...gitHub, "setup", "wait"],
+    usedBy: [...gitHubCommands, "setup", "wait"],
     description: "PEM file with additional CA certificates to trust for GitHub and webhook receivers. Read at startup.",
   },
   agentCheckinIntervalMs: {
@@ -151,7 +151,7 @@ export const settingsTable = {
   requireSecretLabel: {
     flag: "require-secret-label",
     fallback: false,
-    usedBy: egressGuarded,
+    usedBy: egressCommands,
     description: "Restricts Notifications to Secrets with the label signalman.dev/secret=true.",
   },
   appMetrics: {
@@ -164,7 +164,7 @@ export const settingsTable = {
   strictEgress: {
     flag: "strict-egress",
     fallback: false,
-    usedBy: egressGuarded,
+    usedBy: egressCommands,
     description: "Blocks webhooks to private addresses, in addition to link-local, loopback and metadata addresses.",
   },
   allowEgress: {
@@ -173,7 +173,7 @@ export const settingsTable = {
     parse: parseAllowedEgress,
     isList: true,
     fallback: [],
-    usedBy: [...egressGuarded, "render"],
+    usedBy: [...egressCommands, "render"],
     description: "Allows webhooks to addresses and hosts (including subdomains) that are otherwise blocked. Can be repeated.",
   },
   repositoryPolicy: {

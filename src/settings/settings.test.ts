@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { samplePrivateKey } from "../../test/support/samples/private-key.ts";
 import { readSettings, type Settings } from "./settings.ts";
-import { refusals } from "./settings-refusals.ts";
+import { validateSettings } from "./validate-settings.ts";
 import type { Setting } from "./setting.ts";
 import { settingsTable } from "./settings-table.ts";
 
@@ -251,7 +251,7 @@ describe("refusal to start", () => {
   test("run refuses where code can be made from strings, as here; other subcommands do not", () => {
     const read = readSettings("run", { args: ["--no-app"], env: {} });
     expect(read).toMatchObject({ kind: "refused", problems: [{ code: "UnsafeRuntime" }] });
-    expect(refusals("check", settingsOf([]))).toEqual([]);
+    expect(validateSettings("check", settingsOf([]))).toEqual([]);
   });
 });
 

@@ -1,15 +1,15 @@
 import { parseArgs, type ParseArgsOptionDescriptor } from "node:util";
-import { nearest } from "../core/text/suggest.ts";
+import { findClosestMatch } from "../core/text/suggest.ts";
 import type { Setting } from "./setting.ts";
 import type { SettingProblem } from "./setting-problem.ts";
 import { type SettingName, type Settings, settingsTable } from "./settings-table.ts";
-import { refusals } from "./settings-refusals.ts";
-import { withoutLastLineEnd } from "../secrets/without-last-line-end.ts";
+import { validateSettings } from "./validate-settings.ts";
+import { trimTrailingNewlines } from "../secrets/trim-trailing-newlines.ts";
 import { type Subcommand, subcommandTexts } from "./subcommands.ts";
 
 export type { Settings };
 
-export type ReadSettings =
+export type SettingsResult =
   | { readonly kind: "settings"; readonly settings: Settings; readonly operands: readonly string[] }
   | { readonly kind: "help" }
   | { readonly kind: "refused"; readonly problems: readonly SettingProblem[] };
@@ -28,48 +28,48 @@ const entries = Object.entries(settingsTable) as readonly (readonly [SettingName
  * - An empty variable counts as unset. A trailing newline in a variable is dropped.
  * - Operands (files, names) are returned unchanged, including `-` and everything after `--`.
  */
-export function readSettings(subcommand: Subcommand, { args, env }: Source): ReadSettings {
+export function readSettings(subcommand: Subcommand, { args, env }: Source): SettingsResult {
   const { flags, operands, wantsHelp, problems } = readFlags(subcommand, args);
   if (wantsHelp) return { kind: "help" };
   const settings: Record<string, unknown> = {};
   for (const [name, setting] of entries) {
-    const read = readSetting(setting, sourceFor(setting, { subcommand, flags, env }));
+    const read = readSetting(setting, selectSource(setting, { subcommand, flags, env }));
     if ("problem" in read) problems.push(read.problem);
     else settings[name] = read.value;
   }
-  if (problems.length === 0) problems.push(...refusals(subcommand, settings as Settings));
+  if (problems.length === 0) problems.push(...validateSettings(subcommand, settings as Settings));
   if (problems.length > 0) return { kind: "refused", problems };
   return { kind: "settings", settings: settings as Settings, operands };
 }
 
 /** The settings of a `run` that was started elsewhere, perhaps in another version. What cannot be read here has its default. */
-export function settingsOfRun({ args, env }: Source): Settings {
+export function readRunSettings({ args, env }: Source): Settings {
   const { flags } = readFlags("run", args);
   const values = entries.map(([name, setting]) => {
-    const read = readSetting(setting, sourceFor(setting, { subcommand: "run", flags, env }));
+    const read = readSetting(setting, selectSource(setting, { subcommand: "run", flags, env }));
     return [name, "value" in read ? read.value : (setting.fallback ?? "")];
   });
   return Object.fromEntries(values) as Settings;
 }
 
-type Given = string | boolean | readonly (string | boolean)[] | undefined;
+type FlagValue = string | boolean | readonly (string | boolean)[] | undefined;
 
-interface ReadFlags {
-  readonly flags: Readonly<Record<string, Given>>;
+interface ParsedFlags {
+  readonly flags: Readonly<Record<string, FlagValue>>;
   readonly operands: readonly string[];
   readonly wantsHelp: boolean;
   readonly problems: SettingProblem[];
 }
 
 /** A subcommand that does not use the setting gives it nothing. */
-function sourceFor(
+function selectSource(
   { usedBy, flag = "" }: Setting,
-  { subcommand, flags, env }: { subcommand: Subcommand; flags: ReadFlags["flags"]; env: Source["env"] },
-): { given: Given; env: Source["env"] } {
+  { subcommand, flags, env }: { subcommand: Subcommand; flags: ParsedFlags["flags"]; env: Source["env"] },
+): { given: FlagValue; env: Source["env"] } {
   return usedBy.includes(subcommand) ? { given: flags[flag], env } : { given: undefined, env: {} };
 }
 
-function readFlags(subcommand: Subcommand, args: readonly string[]): ReadFlags {
+function readFlags(subcommand: Subcommand, args: readonly string[]): ParsedFlags {
   const options: Record<string, ParseArgsOptionDescriptor> = { help: { type: "boolean", short: "h" } };
   for (const [, { flag, short, placeholder, isList = false, usedBy }] of entries) {
     if (flag === undefined || !usedBy.includes(subcommand)) continue;
@@ -94,7 +94,7 @@ function readFlags(subcommand: Subcommand, args: readonly string[]): ReadFlags {
   for (const token of tokens) {
     if (token.kind !== "option") continue;
     const option = Object.hasOwn(options, token.name) ? options[token.name] : undefined;
-    if (option === undefined) problems.push(unknownFlag(token.rawName, { subcommand, known: Object.keys(options) }));
+    if (option === undefined) problems.push(describeUnknownFlag(token.rawName, { subcommand, known: Object.keys(options) }));
     else if (option.type === "string" && token.value === undefined) {
       problems.push({ code: "InvalidSetting", message: `${token.rawName} requires a value. Use ${token.rawName}=VALUE.` });
     } else if (option.type === "boolean" && token.value !== undefined) {
@@ -102,34 +102,34 @@ function readFlags(subcommand: Subcommand, args: readonly string[]): ReadFlags {
     }
   }
   // An argument after an unknown flag is probably its value, so do not report it as well.
-  if (problems.length === 0) problems.push(...strays(subcommand, positionals));
+  if (problems.length === 0) problems.push(...validateOperands(subcommand, positionals));
   return { flags: values, operands: positionals, wantsHelp: values["help"] === true, problems };
 }
 
 /** Reports operands of a subcommand that takes only flags. Usually they are a flag's second value, which would be ignored. */
-function strays(subcommand: Subcommand, operands: readonly string[]): readonly SettingProblem[] {
+function validateOperands(subcommand: Subcommand, operands: readonly string[]): readonly SettingProblem[] {
   if (operands.length === 0 || subcommandTexts[subcommand].operands !== "") return [];
   const found = operands.map((it) => JSON.stringify(it.slice(0, 100))).join(", ");
   const remedy = `Repeat the flag for each value, or see "signalman ${subcommand} --help".`;
   return [{ code: "WrongArguments", message: `expected only flags, but found ${found}. ${remedy}` }];
 }
 
-function unknownFlag(
+function describeUnknownFlag(
   rawName: string,
   { subcommand, known }: { subcommand: Subcommand; known: readonly string[] },
 ): SettingProblem {
-  const meant = nearest(rawName.replace(/^-+/, ""), known);
-  const remedy = meant === null ? `See "signalman ${subcommand} --help".` : `Did you mean --${meant}?`;
+  const suggestion = findClosestMatch(rawName.replace(/^-+/, ""), known);
+  const remedy = suggestion === null ? `See "signalman ${subcommand} --help".` : `Did you mean --${suggestion}?`;
   return { code: "UnknownFlag", message: `unknown flag ${rawName}. ${remedy}` };
 }
 
 function readSetting(
   setting: Setting,
-  { given, env }: { given: Given; env: Source["env"] },
+  { given, env }: { given: FlagValue; env: Source["env"] },
 ): { readonly value: unknown } | { readonly problem: SettingProblem } {
   const { flag, variable, placeholder, parse = String, isList = false, isSecret = false, fallback = "" } = setting;
   if (placeholder === undefined) return { value: given === true ? fallback !== true : fallback };
-  const texts = given === undefined ? textsOfVariable(setting, env) : Array.isArray(given) ? given : [given];
+  const texts = given === undefined ? readVariable(setting, env) : Array.isArray(given) ? given : [given];
   const source = given === undefined ? variable : `--${flag}`;
   try {
     const values = texts.filter((it) => typeof it === "string").map((text) => readValue(text, { parse, source, isSecret }));
@@ -140,9 +140,9 @@ function readSetting(
 }
 
 /** The value of the variable; commas divide a list. */
-function textsOfVariable({ variable, otherVariable = "", isList = false }: Setting, env: Source["env"]): readonly string[] {
+function readVariable({ variable, otherVariable = "", isList = false }: Setting, env: Source["env"]): readonly string[] {
   if (variable === undefined) return [];
-  const text = withoutLastLineEnd(env[variable] ?? "") || withoutLastLineEnd(env[otherVariable] ?? "");
+  const text = trimTrailingNewlines(env[variable] ?? "") || trimTrailingNewlines(env[otherVariable] ?? "");
   const texts = isList ? text.split(",").map((it) => it.trim()) : [text];
   return texts.filter((it) => it !== "");
 }

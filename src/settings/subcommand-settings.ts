@@ -23,7 +23,7 @@ const waitDefaultMs = 1_200_000;
 /** How `check` prints what it found. */
 export const checkOutputs = ["text", "json", "github"] as const;
 /** The subcommands that take a Notification and an event. */
-const trying: readonly Subcommand[] = ["render", "send"];
+const testCommands: readonly Subcommand[] = ["render", "send"];
 
 /** The type includes "", which is the value if the flag is not set. */
 function parseEvent(text: string): EventType | "" {
@@ -46,7 +46,7 @@ export const subcommandSettings = {
     flag: "event",
     placeholder: "EVENT",
     parse: parseEvent,
-    usedBy: trying,
+    usedBy: testCommands,
     isRequired: true,
     description: `Event type: ${eventTypes.join(", ")}.`,
   },
@@ -55,48 +55,48 @@ export const subcommandSettings = {
     placeholder: "[NAMESPACE/]NAME",
     parse: parseGitRepoName,
     fallback: null,
-    usedBy: trying,
+    usedBy: testCommands,
     description:
       "Uses the current state of this GitRepo instead of the sample. App events combine one of its apps with sample data. Requires a kubeconfig.",
   },
-  triedApp: {
+  sampleApp: {
     flag: "app",
     placeholder: "NAME",
-    usedBy: trying,
+    usedBy: testCommands,
     description:
       "App name for app events. With --gitrepo, selects an app and uses its real namespace, labels and stage. Default for the sample: web.",
   },
-  triedAppNamespace: {
+  sampleAppNamespace: {
     flag: "app-namespace",
     placeholder: "NAME",
-    usedBy: trying,
+    usedBy: testCommands,
     description: "Namespace of the sample app. Default: shop.",
   },
-  triedAppLabels: {
+  sampleAppLabels: {
     flag: "app-label",
     placeholder: "KEY=VALUE",
     parse: parseLabels,
     isList: true,
     fallback: [],
-    usedBy: trying,
+    usedBy: testCommands,
     description: "Label of the sample app. Can be repeated. Default: team=shop.",
   },
-  triedStage: {
+  sampleStage: {
     flag: "stage",
     placeholder: "NAME",
-    usedBy: trying,
+    usedBy: testCommands,
     description: "Stage of the sample. With --gitrepo, selects this stage.",
   },
   notificationName: {
     flag: "notification",
     placeholder: "NAME",
-    usedBy: trying,
+    usedBy: testCommands,
     description: "Selects a Notification or ClusterNotification by name.",
   },
   destination: {
     flag: "destination",
     placeholder: "NAME",
-    usedBy: trying,
+    usedBy: testCommands,
     description: "Selects destinations by name.",
   },
   renderOutput: {
@@ -105,7 +105,7 @@ export const subcommandSettings = {
     placeholder: "FORMAT",
     parse: parseOneOf(["text", "json"] as const),
     fallback: "text",
-    usedBy: trying,
+    usedBy: testCommands,
     description: "Output format: text (.http file syntax) or json (JSON Lines). Default: text.",
   },
   explainOutput: {

@@ -2,13 +2,13 @@
 const readinessParts = ["cluster", "caches", "lease"] as const;
 export type ReadinessPart = (typeof readinessParts)[number];
 
-export interface HealthAnswer {
+export interface HealthResponse {
   readonly status: 200 | 503;
   readonly body: string;
 }
 
 /** Answers `/healthz` and `/readyz`. A standby that waits for the lease is ready: it can take over at once. */
-export class Health {
+export class HealthProbes {
   /** The parts that are not ready, each with a reason; "" if the part only needs time. */
   readonly #waiting: Map<ReadinessPart, string>;
   #isStopping = false;
@@ -18,12 +18,12 @@ export class Health {
     this.#waiting = new Map(parts.map((it) => [it, ""]));
   }
 
-  done(part: ReadinessPart): void {
+  markReady(part: ReadinessPart): void {
     this.#waiting.delete(part);
   }
 
   /** Not ready, or not ready any more, for a reason that a person can do something about. */
-  wait(part: ReadinessPart, reason: string): void {
+  markNotReady(part: ReadinessPart, reason: string): void {
     this.#waiting.set(part, reason);
   }
 
@@ -33,11 +33,11 @@ export class Health {
   }
 
   /** Always 200, because any response proves that the event loop runs. */
-  live(): HealthAnswer {
+  getLiveness(): HealthResponse {
     return { status: 200, body: "ok\n" };
   }
 
-  ready(): HealthAnswer {
+  getReadiness(): HealthResponse {
     if (this.#isStopping) return { status: 503, body: "stopping\n" };
     if (this.#waiting.size === 0) return { status: 200, body: "ok\n" };
     const reasons = [...this.#waiting.values()].filter((it) => it !== "");

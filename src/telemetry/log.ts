@@ -1,5 +1,5 @@
 import { type DestinationStream, type Logger, pino, stdSerializers } from "pino";
-import { withoutSecrets } from "../secrets/without-secrets.ts";
+import { redactSecrets } from "../secrets/redact-secrets.ts";
 
 export type Log = Logger;
 
@@ -34,38 +34,38 @@ export function createLog({ level, destination }: LogOptions): Log {
     level,
     base: null,
     timestamp: () => `,"time":"${new Date().toISOString()}"`,
-    formatters: { level: (label: string) => ({ level: label }), log: (fields: Record<string, unknown>) => redacted(fields) },
+    formatters: { level: (label: string) => ({ level: label }), log: (fields: Record<string, unknown>) => redactFields(fields) },
     serializers: {
       err: serializeError,
       error: serializeError,
-      reason: (it: unknown) => (typeof it === "string" ? withoutSecrets(it) : it),
+      reason: (it: unknown) => (typeof it === "string" ? redactSecrets(it) : it),
     },
   };
   return destination === undefined ? pino(options) : pino(options, destination);
 }
 
 /** Redacts the secret fields. pino's own `redact` would double the time to log a line. */
-function redacted(fields: Record<string, unknown>, depth = secretDepth): Record<string, unknown> {
+function redactFields(fields: Record<string, unknown>, depth = secretDepth): Record<string, unknown> {
   const shown: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(fields)) {
     const isPlain =
       typeof value === "object" && value !== null && !(value instanceof Error) && !Array.isArray(value) && !("toJSON" in value);
     if (secretFields.has(name.toLowerCase())) shown[name] = "***";
-    else shown[name] = isPlain && depth > 1 ? redacted(value as Record<string, unknown>, depth - 1) : value;
+    else shown[name] = isPlain && depth > 1 ? redactFields(value as Record<string, unknown>, depth - 1) : value;
   }
   return shown;
 }
 
 /** Keeps type, code, status, message and stack. Drops the requests, headers and bodies that libraries attach to errors. */
 function serializeError(error: unknown): unknown {
-  if (!(error instanceof Error)) return typeof error === "string" ? withoutSecrets(error) : error;
+  if (!(error instanceof Error)) return typeof error === "string" ? redactSecrets(error) : error;
   const { type, message, stack } = stdSerializers.err(error);
   const { code, status } = error as { code?: unknown; status?: unknown };
   return {
     type,
-    message: withoutSecrets(message),
+    message: redactSecrets(message),
     ...(typeof code === "string" ? { code } : {}),
     ...(typeof status === "number" ? { status } : {}),
-    stack: stack.split("\n").map(withoutSecrets).join("\n"),
+    stack: stack.split("\n").map(redactSecrets).join("\n"),
   };
 }

@@ -7,7 +7,7 @@ export interface MetricDefinition {
   readonly buckets?: readonly number[];
 }
 
-const ofApp = [
+const appLabels = [
   "app",
   "stage",
   "production",
@@ -109,12 +109,12 @@ export const metricDefinitions = {
   signalman_app_failing: {
     type: "gauge",
     help: "1 while an app is failing in a stage. The harm label is edited, down or blocked. Requires --app-metrics.",
-    labels: [...ofApp, "shard", "blocked_by"],
+    labels: [...appLabels, "shard", "blocked_by"],
   },
   signalman_app_worse: {
     type: "gauge",
     help: "One series with the value 1 for each time an app outage has worsened, up to three. Requires --app-metrics.",
-    labels: [...ofApp, "shard", "step"],
+    labels: [...appLabels, "shard", "step"],
   },
   signalman_apps_known: {
     type: "gauge",

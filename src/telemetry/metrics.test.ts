@@ -4,7 +4,7 @@ import { until, useSimulatedCluster, write } from "../../test/support/kubernetes
 import { watchFleet } from "../kubernetes/watch-fleet.ts";
 import { metricDefinitions } from "./metric-definitions.ts";
 import { createMetrics } from "./metrics.ts";
-import { watchMetrics } from "../kubernetes/watch-metrics.ts";
+import { registerWatchMetrics } from "../kubernetes/watch-metrics.ts";
 
 const cluster = useSimulatedCluster();
 
@@ -85,7 +85,7 @@ describe("metrics", () => {
       await watch.synced;
       await until(() => api.faults.openWatches === watch.reflectors.length);
       const metrics = await createMetrics();
-      watchMetrics(metrics, watch, new AbortController().signal);
+      registerWatchMetrics(metrics, watch, new AbortController().signal);
       await metrics.scrape();
       const { body } = await metrics.scrape();
       expect(body).toContain('signalman_watch_objects{resource="bundles"} 1');

@@ -7,17 +7,17 @@ import { version } from "./version.ts";
 import { historyEvents } from "../core/destination/kinds/history-config.ts";
 
 type Definitions = typeof metricDefinitions;
-type NameOf<Type extends MetricDefinition["type"]> = {
+type MetricName<Type extends MetricDefinition["type"]> = {
   [Name in keyof Definitions]: Definitions[Name]["type"] extends Type ? Name : never;
 }[keyof Definitions];
 /** A value for each label that the metric has, and for no other. */
-type LabelsOf<Name extends keyof Definitions> = Readonly<Record<Definitions[Name]["labels"][number], string>>;
+type MetricLabels<Name extends keyof Definitions> = Readonly<Record<Definitions[Name]["labels"][number], string>>;
 
 /** The metrics of the process, in Prometheus' text format. Names and labels are checked by the compiler. */
 export interface Metrics {
-  count<Name extends NameOf<"counter">>(name: Name, labels: LabelsOf<Name>, by?: number): void;
-  set<Name extends NameOf<"gauge">>(name: Name, labels: LabelsOf<Name>, value: number): void;
-  observe<Name extends NameOf<"histogram">>(name: Name, labels: LabelsOf<Name>, value: number): void;
+  count<Name extends MetricName<"counter">>(name: Name, labels: MetricLabels<Name>, by?: number): void;
+  set<Name extends MetricName<"gauge">>(name: Name, labels: MetricLabels<Name>, value: number): void;
+  observe<Name extends MetricName<"histogram">>(name: Name, labels: MetricLabels<Name>, value: number): void;
   /**
    * Calls `read` before each scrape, and a last time when `until` is aborted. Gauges that it sets through `set` are reset before
    * the next scrape.
@@ -32,29 +32,29 @@ export async function createMetrics(): Promise<Metrics> {
   const client = await import("prom-client");
   const registry: Registry = new client.Registry();
   client.collectDefaultMetrics({ register: registry });
-  const made = new Map<string, Counter | Gauge | Histogram>();
+  const metricsByName = new Map<string, Counter | Gauge | Histogram>();
   for (const [name, definition] of Object.entries<MetricDefinition>(metricDefinitions)) {
     const common = { name, help: definition.help, labelNames: [...definition.labels], registers: [registry] };
-    if (definition.type === "counter") made.set(name, new client.Counter(common));
-    else if (definition.type === "gauge") made.set(name, new client.Gauge(common));
-    else made.set(name, new client.Histogram({ ...common, buckets: [...(definition.buckets ?? [])] }));
+    if (definition.type === "counter") metricsByName.set(name, new client.Counter(common));
+    else if (definition.type === "gauge") metricsByName.set(name, new client.Gauge(common));
+    else metricsByName.set(name, new client.Histogram({ ...common, buckets: [...(definition.buckets ?? [])] }));
   }
   const readers = new Set<() => void>();
-  const readOff = new Set<Gauge>();
-  const set: Metrics["set"] = (name, labels, value) => (made.get(name) as Gauge).set(labels, value);
-  const setReadOff: Metrics["set"] = (name, labels, value) => {
-    readOff.add(made.get(name) as Gauge);
+  const scrapedGauges = new Set<Gauge>();
+  const set: Metrics["set"] = (name, labels, value) => (metricsByName.get(name) as Gauge).set(labels, value);
+  const setScraped: Metrics["set"] = (name, labels, value) => {
+    scrapedGauges.add(metricsByName.get(name) as Gauge);
     set(name, labels, value);
   };
-  const count: Metrics["count"] = (name, labels, by = 1) => (made.get(name) as Counter).inc(labels, by);
-  startAlertedSeries(count);
+  const count: Metrics["count"] = (name, labels, by = 1) => (metricsByName.get(name) as Counter).inc(labels, by);
+  initAlertedSeries(count);
   set("signalman_build_info", { version }, 1);
   return {
     count,
     set,
-    observe: (name, labels, value) => (made.get(name) as Histogram).observe(labels, value),
+    observe: (name, labels, value) => (metricsByName.get(name) as Histogram).observe(labels, value),
     beforeScrape(read, until) {
-      const reader = () => read(setReadOff);
+      const reader = () => read(setScraped);
       readers.add(reader);
       const end = () => {
         reader();
@@ -63,7 +63,7 @@ export async function createMetrics(): Promise<Metrics> {
       until.addEventListener("abort", end, { once: true });
     },
     async scrape() {
-      for (const gauge of readOff) gauge.reset();
+      for (const gauge of scrapedGauges) gauge.reset();
       for (const read of readers) read();
       return { contentType: registry.contentType, body: await registry.metrics() };
     },
@@ -71,7 +71,7 @@ export async function createMetrics(): Promise<Metrics> {
 }
 
 /** Initialises the series used in alerts to 0, because Prometheus' `increase()` misses a series that starts at 1. */
-function startAlertedSeries(count: Metrics["count"]): void {
+function initAlertedSeries(count: Metrics["count"]): void {
   const destinations = [
     ["webhook", eventTypes],
     ["history", historyEvents],

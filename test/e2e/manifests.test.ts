@@ -2,7 +2,7 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { resources } from "../../src/kubernetes/resources.ts";
-import { resourcePath } from "../../src/kubernetes/resource-path.ts";
+import { toResourcePath } from "../../src/kubernetes/resource-path.ts";
 import { ApiClient } from "./contract/api-client.ts";
 import { apply, installCrds, readManifests } from "./servers/control-plane/apply.ts";
 import { startControlPlane } from "./servers/control-plane/start.ts";
@@ -76,16 +76,16 @@ describe("deploy/ on a real API server", () => {
       clusterNotifications,
       deliveries,
     ]) {
-      await expect.poll(() => code(resourcePath(resource)), { timeout: 10_000 }).toBe(200);
+      await expect.poll(() => code(toResourcePath(resource)), { timeout: 10_000 }).toBe(200);
     }
-    expect(await code(resourcePath(resources.namespaces, { name: "kube-system" }))).toBe(200);
-    expect(await code(resourcePath(resources.namespaces, { name: "default" }))).toBe(403);
-    expect(await code(resourcePath(resources.secrets, { namespace: "fleet-default", name: "none" }))).toBe(404);
-    expect(await code(resourcePath(resources.secrets, { namespace: "fleet-default" }))).toBe(403);
-    expect(await code(resourcePath(resources.leases, { namespace: "signalman", name: "none" }))).toBe(404);
-    expect(await code(resourcePath(resources.leases, { namespace: "default", name: "none" }))).toBe(403);
+    expect(await code(toResourcePath(resources.namespaces, { name: "kube-system" }))).toBe(200);
+    expect(await code(toResourcePath(resources.namespaces, { name: "default" }))).toBe(403);
+    expect(await code(toResourcePath(resources.secrets, { namespace: "fleet-default", name: "none" }))).toBe(404);
+    expect(await code(toResourcePath(resources.secrets, { namespace: "fleet-default" }))).toBe(403);
+    expect(await code(toResourcePath(resources.leases, { namespace: "signalman", name: "none" }))).toBe(404);
+    expect(await code(toResourcePath(resources.leases, { namespace: "default", name: "none" }))).toBe(403);
     const body = { spec: { paused: true } };
-    const path = resourcePath(gitRepos, { namespace: "fleet-default", name: "none" });
+    const path = toResourcePath(gitRepos, { namespace: "fleet-default", name: "none" });
     expect((await client.request("PATCH", path, { token, body, contentType: "application/merge-patch+json" })).code).toBe(403);
   });
 

@@ -1,7 +1,7 @@
 import { createServer } from "node:http";
 import { describe, expect, test } from "vitest";
-import type { Answer } from "../../src/commands/board/views.ts";
-import { closed, listen, urlOf } from "../../src/http/listening.ts";
+import type { ViewResponse } from "../../src/commands/board/views.ts";
+import { closeServer, listen, getServerUrl } from "../../src/http/listening.ts";
 import { startMailbox } from "./servers/monitoring/mailbox.ts";
 import { startMonitoring } from "./servers/monitoring/monitoring.ts";
 import * as rancher from "./servers/monitoring/rancher.ts";
@@ -43,9 +43,9 @@ async function startMetrics() {
   const server = createServer((_, response) => response.end(`${lines.join("\n")}\n`));
   await listen(server, { host: "127.0.0.1", port: 0 });
   return {
-    url: urlOf(server),
+    url: getServerUrl(server),
     fail: (app: string, labels: string) => lines.push(`signalman_app_failing{app="${app}",${labels}} 1`),
-    [Symbol.asyncDispose]: () => closed(server),
+    [Symbol.asyncDispose]: () => closeServer(server),
   };
 }
 
@@ -101,7 +101,7 @@ test("the link in the mail leads to the app and its cause", async () => {
   const description = monitoring.mails.flatMap((it) => it.lines).find((it) => it.includes(board.url));
   expect(description).toBe(`description = The clusters and the cause: ${board.url}?app=fleet-default%2Fpay&bundle=pay-app`);
   const asked = description!.split(" ").at(-1)!.replace("?", "view.json?");
-  const { view } = (await (await fetch(asked)).json()) as Answer;
+  const { view } = (await (await fetch(asked)).json()) as ViewResponse;
   const group = { apps: [{ name: "pay", state: "failed" }], cause: expect.stringMatching(/field is immutable$/) as string };
   expect(view).toMatchObject({ kind: "app", lead: { groups: [group] } });
 });

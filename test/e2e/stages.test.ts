@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { render } from "../../src/commands/render.ts";
-import { status } from "../../src/commands/status.ts";
+import { renderCommand } from "../../src/commands/render.ts";
+import { statusCommand } from "../../src/commands/status.ts";
 import { runCommand } from "../repository/docs/run-command.ts";
 import { startSampleBoard } from "../support/samples/board.ts";
 import { SimulatedStage } from "./simulated-stage.ts";
@@ -27,7 +27,7 @@ beforeAll(async () => {
 afterAll(() => stage?.stop());
 
 async function shownStages(): Promise<readonly string[]> {
-  const { stdout } = await runCommand(status, ["-n", "fleet-default", "-o", "json"], "", stage.environment);
+  const { stdout } = await runCommand(statusCommand, ["-n", "fleet-default", "-o", "json"], "", stage.environment);
   const { apps = [] } = JSON.parse(stdout || "{}") as { apps?: { stages: { name: string; current: { state: string } }[] }[] };
   return apps.flatMap((app) => app.stages.map((it) => `${it.name} ${it.current.state}`));
 }
@@ -46,7 +46,12 @@ function rendered(when: string, gitRepo = "pay") {
     metadata: { name: "chat", namespace: "fleet-default" },
     spec: { destinations: [{ name: "chat", when, webhook: { preset: "slack", url: "https://hooks.example.com" } }] },
   });
-  return runCommand(render, ["-", "--event", "AppFailed", "--gitrepo", `fleet-default/${gitRepo}`], file, stage.environment);
+  return runCommand(
+    renderCommand,
+    ["-", "--event", "AppFailed", "--gitrepo", `fleet-default/${gitRepo}`],
+    file,
+    stage.environment,
+  );
 }
 
 /** Which clusters the board lists for the app's stage "production". */

@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import type { ProductProcess } from "../../simulator/product-process.ts";
-import { shutdownMs } from "../../src/engine/engine.ts";
+import { shutdownTimeoutMs } from "../../src/engine/engine.ts";
 import { type Followed, follow } from "./follow.ts";
 import { MirroredObjects } from "./mirrored-objects.ts";
 import { PlayedFleet } from "./played-fleet.ts";
@@ -95,7 +95,7 @@ test("SIGTERM: a hanging request is aborted in time, and the next holder sends i
   const { holder, pods, told } = await secondIsOnTheWire("abandoned", { latencyMs: 60_000 });
   const sinceMs = performance.now();
   expect(await holder.stop()).toBe(0);
-  expect(performance.now() - sinceMs).toBeLessThan(shutdownMs + 1_000);
+  expect(performance.now() - sinceMs).toBeLessThan(shutdownTimeoutMs + 1_000);
   await until("the standby holds the lease", () => holders.at(-1) === pods[1], atOnceMs);
   await until("it is reported again", () => told()[2]?.status === 204);
   expect(idsOf(told())[2]).toBe(idsOf(told())[1]);

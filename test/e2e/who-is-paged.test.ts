@@ -3,9 +3,9 @@ import { json } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { setAppMetrics, setClusterMetrics } from "../../src/commands/run/app-metrics.ts";
-import { failingAppsIn } from "../../src/core/reconcile/failing-apps.ts";
+import { getFailingApps } from "../../src/core/reconcile/failing-apps.ts";
 import type { CoreState } from "../../src/core/state/core-state.ts";
-import { closed, listen, urlOf } from "../../src/http/listening.ts";
+import { closeServer, listen, getServerUrl } from "../../src/http/listening.ts";
 import type { Metrics } from "../../src/telemetry/metrics.ts";
 import { startTroubledFleet } from "../stories/apps/troubled-fleet.ts";
 import { rows } from "../stories/apps/who-hears.ts";
@@ -22,7 +22,7 @@ function scraped(state: CoreState, row: number): string {
     const pairs = Object.entries({ ...labels, cluster: `row${row}` }).map(([key, it]) => `${key}=${JSON.stringify(it)}`);
     lines.push(`${name}{${pairs.join()}} ${value}\n`);
   };
-  setAppMetrics(set, failingAppsIn(state), "");
+  setAppMetrics(set, getFailingApps(state), "");
   setClusterMetrics(set, state.clusterWatch.gauge);
   return lines.join("");
 }
@@ -57,7 +57,7 @@ async function startPager() {
   };
   const server = createServer((request, response) => void json(request).then((it) => (take(it as Group), response.end())));
   await listen(server, { host: "127.0.0.1", port: 0 });
-  return { url: urlOf(server), open, calls, [Symbol.asyncDispose]: () => closed(server) };
+  return { url: getServerUrl(server), open, calls, [Symbol.asyncDispose]: () => closeServer(server) };
 }
 
 test.each([
@@ -69,12 +69,12 @@ test.each([
     let step = 0;
     const metrics = createServer((__, response) => response.end(played.map((it) => it[step] ?? it.at(-1)).join("")));
     await listen(metrics, { host: "127.0.0.1", port: 0 });
-    onTestFinished(() => closed(metrics));
+    onTestFinished(() => closeServer(metrics));
     await using pager = await startPager();
     const receivers = [{ name: "null" }, { name: "platform" }, { name: "on-call", webhook_configs: [{ url: pager.url }] }];
     const alertmanager = { ...rancher.alertmanagerFile(route, "127.0.0.1:1"), receivers };
     await using monitoring = await startMonitoring({ groups: rancher.loadedGroups(rancher.guideCommands[0]!, {}), alertmanager });
-    monitoring.scrape([urlOf(metrics)]);
+    monitoring.scrape([getServerUrl(metrics)]);
     await until("the clusters are scraped", async () => (await monitoring.count("signalman_cluster_silent").catch(() => 0)) > 0);
     for (step = 1; played.some((it) => step < it.length); step += 1) {
       // A needless call would come within a scrape, an evaluation and the group's wait.

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Finding } from "../../src/commands/doctor/finding.ts";
+import type { DoctorFinding } from "../../src/commands/doctor/finding.ts";
 import { until } from "../e2e/until.ts";
 import { apply, namespace, refusal, shell, workspace } from "./cluster.ts";
 import { Reader, runTyped } from "./reader.ts";
@@ -28,10 +28,10 @@ afterAll(async () => {
   await stage?.stop();
 });
 
-async function diagnosis(): Promise<{ exitCode: number; findings: readonly Finding[] }> {
+async function diagnosis(): Promise<{ exitCode: number; findings: readonly DoctorFinding[] }> {
   const printed = await shell('bin/signalman doctor -o json && echo "exit 0" || echo "exit $?"');
   const [json = "", exitCode] = printed.split(/^exit /m);
-  return { exitCode: Number(exitCode), findings: (JSON.parse(json) as { findings: Finding[] }).findings };
+  return { exitCode: Number(exitCode), findings: (JSON.parse(json) as { findings: DoctorFinding[] }).findings };
 }
 
 /** Runs the commands of the first finding as they are printed, and waits until that finding is gone. */

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
-import type { Finding } from "../../src/commands/doctor/finding.ts";
+import type { DoctorFinding } from "../../src/commands/doctor/finding.ts";
 import { version } from "../../src/telemetry/version.ts";
 import { until } from "../e2e/until.ts";
 import { fleetYaml } from "../repository/deploy/fleet-yaml.ts";
@@ -74,8 +74,8 @@ function open(file: string, heading: string): Reader {
 const type = (commands: string) => runTyped(commands, { folder, env });
 const bodiesAt = (path: string) => stage.hooks(path).map((it) => it.body);
 
-async function findErrors(): Promise<readonly Finding[]> {
-  const { findings } = JSON.parse(await type("signalman doctor -o json || true")) as { findings: Finding[] };
+async function findErrors(): Promise<readonly DoctorFinding[]> {
+  const { findings } = JSON.parse(await type("signalman doctor -o json || true")) as { findings: DoctorFinding[] };
   return findings.filter((it) => it.severity === "error");
 }
 

@@ -1,4 +1,4 @@
-import type { KeptHistory } from "../../src/core/history/kept-history.ts";
+import type { StoredHistory } from "../../src/core/history/stored-history.ts";
 import { apps, failsMs, type OnCall, shipped, startOnCall } from "../stories/apps/on-call.ts";
 import { bundles, withoutBundle } from "../stories/bundles/estate.ts";
 import { everyCluster } from "../support/workloads/downstream.ts";
@@ -11,7 +11,7 @@ const names = ["cart", "disks", "mail", "pay", "radio", "wiki"];
  * Takes six apps in two stages through every App event, with statuses by app, a pager and a chat that edits its messages. It ends
  * with open alerts. `onHistory` gets each history that is written.
  */
-export async function playAppStory(onHistory: (kept: KeptHistory) => void): Promise<void> {
+export async function playAppStory(onHistory: (kept: StoredHistory) => void): Promise<void> {
   const options = { files: apps(...names), status: { scope: "apps" }, workloadAccess: everyCluster };
   await using it = await startOnCall(options, { thread: shipped("slack-one-message") });
   const { store } = it.stage.histories;

@@ -1,8 +1,8 @@
 import { workload } from "../../simulator/world/fleet-tree-of-files.ts";
 import type { Files } from "../../simulator/world/git-repository.ts";
-import { keptAddresses } from "../../src/commands/run/sweep-histories.ts";
-import { historyName, shownHistory } from "../../src/core/history/kept-history.ts";
-import { failingAppsIn } from "../../src/core/reconcile/failing-apps.ts";
+import { listKeptHistories } from "../../src/commands/run/sweep-histories.ts";
+import { toHistoryName, toReaderHistory } from "../../src/core/history/stored-history.ts";
+import { getFailingApps } from "../../src/core/reconcile/failing-apps.ts";
 import { plain, shipped } from "../stories/apps/on-call.ts";
 import { askHistory, columnsOf } from "../support/samples/ask-history.ts";
 import { readmeInstall } from "../support/samples/readme-install.ts";
@@ -129,18 +129,18 @@ export function takeNews({ posts }: World): readonly string[] {
 
 /** The series of the gauge, as "pay prod true". */
 export function series({ stage }: World): readonly string[] {
-  return failingAppsIn(stage.state)
+  return getFailingApps(stage.state)
     .apps.map((it) => `${it.name} ${it.stage} ${it.isProduction}`)
     .sort();
 }
 
 /** An app's rows in `status`, once the histories that no stream keeps have been marked. Both "failed" and "degraded" are "down". */
 export function statusRows({ stage }: World, name: string): readonly string[] {
-  const [kept, last] = [keptAddresses(stage.state), { writer: "", sequence: 0, createdMs: 0 }];
+  const [kept, last] = [listKeptHistories(stage.state), { writer: "", sequence: 0, createdMs: 0 }];
   const histories = stage.histories.all.map((history) =>
-    history.deletedMs !== undefined || kept.has(`${history.namespace}/${historyName(history)}`)
+    history.deletedMs !== undefined || kept.has(`${history.namespace}/${toHistoryName(history)}`)
       ? history
-      : shownHistory({ history, last, unkeptMs: history.current.sinceMs }),
+      : toReaderHistory({ history, last, unkeptMs: history.current.sinceMs }),
   );
   return columnsOf(askHistory("status", histories, { name }), "STAGE", "STATE").map((it) =>
     it.replace(/degraded|failed \w+/, "down"),

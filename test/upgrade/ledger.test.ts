@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { followLedger } from "../../src/core/reports/changes/follow-ledger.ts";
-import { hasNews } from "../../src/core/reports/changes/pull-request-news.ts";
+import { syncLedger } from "../../src/core/reports/changes/sync-ledger.ts";
+import { hasLedgerUpdates } from "../../src/core/reports/changes/pull-request-updates.ts";
 import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
-import { observe, seenCommitsMax } from "../../src/core/delivery/stream/journal.ts";
-import { concernedBy } from "../../src/core/message/pull-request-view.ts";
+import { observeRollout, seenCommitsMax } from "../../src/core/delivery/stream/journal.ts";
+import { listAffectedPullRequests } from "../../src/core/message/pull-request-view.ts";
 import type { Rollout } from "../../src/core/verdict/rollout.ts";
 import { listing } from "../support/samples/landings.ts";
 import { sampleRollout, sampleRule } from "../support/samples/rollout.ts";
@@ -22,16 +22,16 @@ const comments = stored.filter(({ stream }) => stream.destinationType === "pullR
 function firstOutcome({ stream }: (typeof stored)[number], phase: Rollout["phase"]) {
   const [rule, now] = [sampleRule("pullRequestComment"), stream.lastSentMs + 1];
   const rollout = sampleRollout(stream.acknowledged!.commit, phase);
-  const journal = observe(stream.journal, rollout, { seenCommitsMax, now });
+  const journal = observeRollout(stream.journal, rollout, { seenCommitsMax, now });
   const pullRequests = (_: string, head: string) => [{ number: 999, mergeCommit: head, headSha: "", title: "", url: "" }];
-  const knowledge = { relation: () => "ahead" as const, ...listing(pullRequests) };
-  const { ledger } = followLedger({ stream, rule, rollout, journal, knowledge, now });
-  const word = ledger.entries.find((it) => it.number === 999)?.state.word;
-  return { word, isNews: hasNews({ rule, rollout, ledger, received: stream }) };
+  const graph = { relation: () => "ahead" as const, ...listing(pullRequests) };
+  const { ledger } = syncLedger({ stream, rule, rollout, journal, graph, now });
+  const word = ledger.entries.find((it) => it.number === 999)?.state.status;
+  return { word, isNews: hasLedgerUpdates({ rule, rollout, ledger, received: stream }) };
 }
 
 const told = (event: string) =>
-  comments.filter(({ stream }) => stream.acknowledged?.event === event && stream.journal.turns.at(-1)?.shows === "ended");
+  comments.filter(({ stream }) => stream.acknowledged?.event === event && stream.journal.commits.at(-1)?.shows === "ended");
 
 test("a success that was told is no news", () => {
   expect(told("GitRepoReady").length).toBeGreaterThan(0);
@@ -53,7 +53,7 @@ test("the pull requests that were told keep a row, which is green only if they c
   for (const { before, stream } of touched) {
     const wordOf = (number: number) => (before.deployedRow?.owners?.includes(number) ? "deployed" : "unconfirmed");
     const { entries } = restoreStream(storeStream(stream))!.ledger;
-    expect(entries.map((it) => [it.number, it.state.word, it.version])).toEqual(
+    expect(entries.map((it) => [it.number, it.state.status, it.version])).toEqual(
       before.touched.map((it: number) => [it, wordOf(it), 0]),
     );
   }
@@ -70,7 +70,7 @@ test("a waiting message still tells the pull requests that it reverts", () => {
   const pullRequest = { number: 999, mergeCommit: "b", headSha: "", title: "", url: "" };
   const queue = [{ ...before.queue[0], reverts: [{ commit: "b", by: "c", byName: "#2", pullRequest }] }];
   const [message] = restoreStream(JSON.stringify({ ...before, queue }))!.queue;
-  expect(concernedBy(message!).at(-1)).toMatchObject({ number: 999, state: { word: "reverted", by: ["#2"] } });
+  expect(listAffectedPullRequests(message!).at(-1)).toMatchObject({ number: 999, state: { status: "reverted", by: ["#2"] } });
 });
 
 test.each(["0.1.0-6f65138.jsonl", "0.1.0-200a25b.jsonl"])(
@@ -82,7 +82,10 @@ test.each(["0.1.0-6f65138.jsonl", "0.1.0-200a25b.jsonl"])(
     const streams = lines
       .map((it) => restoreStream(it)!)
       .filter((it) => it.destinationType === "pullRequestComment" && it.acknowledged?.event === "GitRepoReady")
-      .filter(({ ledger, acknowledged, toldVersion }) => ledger.commit === acknowledged?.commit && ledger.version <= toldVersion)
+      .filter(
+        ({ ledger, acknowledged, reportedVersion }) =>
+          ledger.commit === acknowledged?.commit && ledger.version <= reportedVersion,
+      )
       .filter(({ ledger }) => ledger.entries.length > 0 && ledger.entries.every((it) => it.state.offline === undefined));
     expect(streams.some(({ ledger }) => ledger.entries.some((it) => it.content !== "whole"))).toBe(true);
     for (const stream of streams) expect(firstOutcome({ before: {}, stream }, "ready").isNews).toBe(false);

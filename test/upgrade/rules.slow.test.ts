@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { Dice } from "../../simulator/simulation/dice.ts";
-import { repositoryPolicy } from "../../src/core/notification/resolving/repository-policy.ts";
-import { type Resolution, resolveRules } from "../../src/core/notification/resolving/resolve.ts";
+import { createRepositoryPolicy } from "../../src/core/notification/resolving/repository-policy.ts";
+import { type RuleResolution, resolveRules } from "../../src/core/notification/resolving/resolve.ts";
 import type { Rule } from "../../src/core/notification/rule.ts";
 import type { Notification } from "../../src/core/notification/schema/notification.ts";
 import { parseNotification } from "../../src/core/notification/schema/parse-notification.ts";
-import { placedDestinations } from "../../src/core/notification/schema/placed-destinations.ts";
+import { listSpecDestinations } from "../../src/core/notification/schema/list-destinations.ts";
 import { root } from "../repository/docs/markdown.ts";
 import { gitRepo } from "../modules/notifications/make-notification.ts";
 
@@ -18,7 +18,7 @@ import { gitRepo } from "../modules/notifications/make-notification.ts";
 const release = "1698eadd";
 const isKnown = spawnSync("git", ["cat-file", "-e", release], { cwd: root }).status === 0;
 const namespaces = ["fleet-default", "granted", "tenant"];
-const policy = repositoryPolicy([{ namespace: "granted", repository: "acme/*" }]);
+const policy = createRepositoryPolicy([{ namespace: "granted", repository: "acme/*" }]);
 
 async function releasedResolver(): Promise<typeof resolveRules> {
   const folder = mkdtempSync(join(tmpdir(), "signalman-release-"));
@@ -100,15 +100,15 @@ function drawNotification(dice: Dice, metadata: { name: string; namespace?: stri
 /** In 0.4.0, `overridable` limits a grant only in the targets that have it. This writes it into each entry of its destination. */
 function withListsEverywhere(notification: Notification): Notification {
   const copy = structuredClone(notification);
-  const entries = placedDestinations(copy.spec).map((it) => it.written);
+  const entries = listSpecDestinations(copy.spec).map((it) => it.configured);
   for (const { name, overridable } of entries.filter((it) => it.overridable !== undefined))
     for (const entry of entries.filter((it) => it.name === name)) Object.assign(entry, { overridable });
   return copy;
 }
 
-function resultOf(resolution: Resolution, all: readonly Notification[], namespace: string) {
+function resultOf(resolution: RuleResolution, all: readonly Notification[], namespace: string) {
   const plain = (rules: readonly Rule[]) => rules.map((it) => ({ ...it, levels: undefined, when: it.when?.source }));
-  const codes = (problems: Resolution["problems"]) =>
+  const codes = (problems: RuleResolution["problems"]) =>
     problems.map(({ notification, problem }) => JSON.stringify([notification, problem.code, problem.path])).sort();
   const defaults = new Set(all.filter((it) => it.identity.namespace === "").map((it) => it.identity.name));
   // In 0.4.0, an override for some GitRepos wrongly changes the events of all clusters.
@@ -117,10 +117,10 @@ function resultOf(resolution: Resolution, all: readonly Notification[], namespac
   const gitRepos = ["shop", "pay"].map((name) => gitRepo({ namespace, name, labels: { team: name } }));
   return {
     problems: codes(resolution.problems.filter((it) => [namespace, ""].includes(it.notification.namespace))),
-    clusters: unaffected.map((it) => [plain(resolution.clusterRulesOf(it)), resolution.stageSourcesOf(it).key]),
-    rules: gitRepos.map((it) => plain(resolution.rulesOf(it).rules)),
-    conflicts: gitRepos.map((it) => codes(resolution.rulesOf(it).problems)),
-    stages: gitRepos.map((it) => [resolution.finestTargetsOf(it).key, resolution.stageSourcesOf(it).key]),
+    clusters: unaffected.map((it) => [plain(resolution.getClusterRules(it)), resolution.getStageSources(it).key]),
+    rules: gitRepos.map((it) => plain(resolution.getRules(it).rules)),
+    conflicts: gitRepos.map((it) => codes(resolution.getRules(it).problems)),
+    stages: gitRepos.map((it) => [resolution.getFinestTargets(it).key, resolution.getStageSources(it).key]),
   };
 }
 
@@ -139,7 +139,7 @@ test.skipIf(!isKnown)("Notifications that were valid in 0.4.0 resolve to the sam
       const expected = resultOf(namespace === "granted" ? guarded : asWritten, all, namespace);
       expect(resultOf(resolution, all, namespace), `seed ${seed}, ${namespace}`).toEqual(expected);
     }
-    if (resolution.rulesOf(gitRepo()).rules.some((it) => it.levels !== undefined)) overridden += 1;
+    if (resolution.getRules(gitRepo()).rules.some((it) => it.levels !== undefined)) overridden += 1;
   }
   expect(overridden).toBeGreaterThan(500);
 });

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { openCommits } from "../../src/core/delivery/stream/journal.ts";
-import type { FormerFields } from "../../src/core/delivery/storage/stored-journal.ts";
+import { listRewritableCommits } from "../../src/core/delivery/stream/journal.ts";
+import type { LegacyJournalFields } from "../../src/core/delivery/storage/stored-journal.ts";
 import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
 import { restoreMemory } from "../../src/core/verdict/tracking/stored-memory.ts";
@@ -40,7 +40,7 @@ function withErrorsAsFlags(value: unknown): unknown {
 
 describe("the fields that 0.1.0 stored instead of the journal", () => {
   const texts = textsOf("0.1.0.jsonl");
-  const stored = texts.map((text) => JSON.parse(text) as FormerFields & Record<string, unknown>);
+  const stored = texts.map((text) => JSON.parse(text) as LegacyJournalFields & Record<string, unknown>);
   const rewritten = texts.flatMap((text) => {
     const stream = restoreStream(text);
     return stream === null ? [] : [JSON.parse(storeStream(stream)) as Record<string, unknown>];
@@ -50,7 +50,7 @@ describe("the fields that 0.1.0 stored instead of the journal", () => {
     expect(stored.flatMap((it) => it.replaced).length).toBeGreaterThan(20);
     stored.forEach(({ replaced, runs, readyAttempt }, index) => {
       const journal = restoreStream(texts[index]!)!.journal;
-      expect(openCommits(journal)).toEqual(expect.arrayContaining(replaced.map((it) => it.commit)));
+      expect(listRewritableCommits(journal)).toEqual(expect.arrayContaining(replaced.map((it) => it.commit)));
       expect(journal).toMatchObject({ runs, attempt: readyAttempt });
     });
   });
@@ -72,10 +72,10 @@ test.each(files)("every rollout that %s remembered is read, with its deadlines",
     const memory = restoreMemory(text);
     const isChangedEverywhere = objects === undefined ? changed : objects.everywhere === true;
     expect(memory).toMatchObject({ key, startedMs, isChangedEverywhere, hasMetRule: held });
-    expect([...(memory?.recalled.assignments.keys() ?? [])].join("")).toBe(
+    expect([...(memory?.restored.assignments.keys() ?? [])].join("")).toBe(
       (objects?.rows ?? []).map((it) => it.split(",")[0]).join(""),
     );
     for (const [uid, [brokenMs, errorMs]] of Object.entries(troubles as Record<string, (number | null)[]>))
-      expect(memory?.recalled.troubles.get(uid)).toMatchObject({ brokenMs, errorMs: errorMs ?? Infinity });
+      expect(memory?.restored.legacyProblems.get(uid)).toMatchObject({ brokenMs, errorMs: errorMs ?? Infinity });
   }
 });

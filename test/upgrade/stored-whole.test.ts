@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
-import type { KeptHistory } from "../../src/core/history/kept-history.ts";
+import type { StoredHistory } from "../../src/core/history/stored-history.ts";
 import { appEvents } from "../../src/core/event-schema/event-types.ts";
 import { fromHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 import { brokenInvariants } from "../support/samples/ledger-invariants.ts";
@@ -135,7 +135,7 @@ describe("what 0.2.0 stored of apps", () => {
   });
 
   test.each(["deployed", "failed", "degraded"])("has a history with a bundle that is %s", (state) => {
-    const kept = histories.map((it) => (JSON.parse(it) as { kept: KeptHistory }).kept);
+    const kept = histories.map((it) => (JSON.parse(it) as { kept: StoredHistory }).kept);
     expect(kept.flatMap((it) => it.history.bundles ?? []).map((it) => it.current.state)).toContain(state);
   });
 });

@@ -8,7 +8,7 @@ import type { SimulatedWorld } from "../../simulator/simulation/simulated-world.
 import { MemoryDeliveryStore } from "../../src/commands/replay/memory-delivery-store.ts";
 import { restoreStream } from "../../src/core/delivery/storage/stored-stream.ts";
 import type { StreamState } from "../../src/core/delivery/stream/stream.ts";
-import { type KeptHistory, historyName } from "../../src/core/history/kept-history.ts";
+import { type StoredHistory, toHistoryName } from "../../src/core/history/stored-history.ts";
 import { SlotMemories } from "../../src/engine/slot-memories.ts";
 import { toHistoryObject } from "../../src/kubernetes/rollout-history-object.ts";
 import type { HistoryStore } from "../../src/ports/ports.ts";
@@ -38,7 +38,7 @@ const save = mock.method(MemoryDeliveryStore.prototype, "save");
 for (const story of Object.values({ ...knownStories, ...furtherStories })) await playVirtually(story, 1, simulatedHosts.github);
 // Only recordings of a real Fleet have charts, images and values.
 for (const name of ["shops", "keep"]) await besideGitea(name, "audit");
-const inSlot = mock.method(SlotMemories.prototype, "inSlot");
+const withSlot = mock.method(SlotMemories.prototype, "withSlot");
 for (const name of ["ren", "vers"]) await besideGitea(name, "audit", "history");
 await besideGitea("tags", "targets");
 await keepReplayedHistories();
@@ -63,10 +63,10 @@ async function playManyBundles(): Promise<void> {
 
 /** A replay prints only the newest rollout of a history. The whole of it is in the memory of its slot. */
 async function keepReplayedHistories(): Promise<void> {
-  const slots = new Map(inSlot.mock.calls.map((it) => [it.arguments[0], it.this as SlotMemories]));
+  const slots = new Map(withSlot.mock.calls.map((it) => [it.arguments[0], it.this as SlotMemories]));
   for (const [slot, memories] of slots) {
     if (!slot.includes("/rollouthistories/")) continue;
-    const kept = JSON.parse((await memories.inSlot(slot, async (known) => known.get()))!) as KeptHistory;
+    const kept = JSON.parse((await memories.withSlot(slot, async (known) => known.get()))!) as StoredHistory;
     histories.set(slot, JSON.stringify({ object: toHistoryObject(kept), kept }));
   }
 }
@@ -104,7 +104,7 @@ function statesOfStream(text: string): readonly string[] {
     states.push(`row ${row.state}`, ...Object.keys(row).map((name) => `row with ${name}`));
   }
   const { ledger, journal } = restoreStream(text)!;
-  states.push(...ledger.entries.map((it) => `entry ${it.state.word}`), ...Object.keys(stream).map((name) => `with ${name}`));
+  states.push(...ledger.entries.map((it) => `entry ${it.state.status}`), ...Object.keys(stream).map((name) => `with ${name}`));
   if (ledger.entries.some((it) => it.carrier?.isCopy)) states.push("with a cherry-pick");
   // Every type of destination stores these parts alike, so one stream for each of their fields is enough.
   const parts = { ledger, lastRun: journal.lastRun, journal: stream.history };
@@ -119,7 +119,7 @@ function statesOfApps(text: string): readonly string[] {
   const ofRecords = records.map(
     (it) => `${queue[0]?.event} fails ${it.failure !== undefined} under way ${it.underWay !== undefined}`,
   );
-  const messages = queue.map((it) => ({ apps: it.apps, appNews: it.appNews, failing: it.failing }));
+  const messages = queue.map((it) => ({ apps: it.apps, appNews: it.appUpdate, failing: it.failing }));
   const states = [`${queue[0]?.event}`, ...(identity.subject === "" ? [] : ofRecords)].map((it) => `${kind} ${it}`);
   const fields = fieldsIn({ records, messages, ledger: ledger.entries.map((it) => it.details.apps) });
   return [...states, ...fields, ...fieldsIn({ ledger }).filter((it) => it.includes("cause"))].map((it) => `by app: ${it}`);
@@ -135,7 +135,7 @@ function fieldsIn(value: unknown): readonly string[] {
 }
 
 /** Each line has the object, and the history that it was made from. */
-function keepHistory(kept: KeptHistory): void {
+function keepHistory(kept: StoredHistory): void {
   const { current, rollouts, gate } = kept.history;
   const [newest] = rollouts;
   const fields = Object.entries(newest ?? {}).flatMap(([name, value]) => (value === undefined ? [] : [`with ${name}`]));
@@ -152,12 +152,12 @@ function keepHistory(kept: KeptHistory): void {
 
 /** The worlds have no destination that keeps a history or remembers values, so these seams add them. */
 function withHistoryAndThreads(): Seams {
-  const stored = new Map<string, KeptHistory>();
+  const stored = new Map<string, StoredHistory>();
   const store: HistoryStore = {
     update: async (place, change) => {
-      const kept = change(stored.get(historyName(place)) ?? null);
+      const kept = change(stored.get(toHistoryName(place)) ?? null);
       if (kept === null) return;
-      stored.set(historyName(place), kept);
+      stored.set(toHistoryName(place), kept);
       keepHistory(kept);
     },
   };

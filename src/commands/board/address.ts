@@ -1,11 +1,11 @@
-import type { StageState } from "../../core/history/questions/apps.ts";
-import { stateNames } from "../../core/history/questions/state-names.ts";
+import type { StageState } from "../../core/history/queries/apps.ts";
+import { stageStateNames } from "../../core/history/queries/state-names.ts";
 
 /** The periods that an app's view can show, in milliseconds. */
-export const periods = { "24h": 86_400_000, "7d": 604_800_000, "30d": 2_592_000_000 } as const;
+export const boardPeriods = { "24h": 86_400_000, "7d": 604_800_000, "30d": 2_592_000_000 } as const;
 
 /** The address of a view. All of it is in the query, so that it works below any path. */
-export interface Address {
+export interface BoardAddress {
   /** NAMESPACE/GITREPO. Without it, the address is that of the board. */
   readonly app?: string;
   /** With `app`: the name of one of the GitRepo's several Bundles. */
@@ -15,7 +15,7 @@ export interface Address {
   readonly target?: string;
   /** With `commit`: the start of the rollout in milliseconds, if the commit had several. Default: the newest. */
   readonly started?: string;
-  /** One of `periods`. Default: all that is known. */
+  /** One of `boardPeriods`. Default: all that is known. */
   readonly period?: string;
   /** On the board: only what runs on this cluster. */
   readonly cluster?: string;
@@ -26,23 +26,23 @@ export interface Address {
   readonly page?: string;
 }
 
-const names = ["app", "bundle", "target", "commit", "started", "period", "cluster", "namespace", "find", "page"] as const;
+const queryKeys = ["app", "bundle", "target", "commit", "started", "period", "cluster", "namespace", "find", "page"] as const;
 
-export function readAddress(query: URLSearchParams): Address {
-  return Object.fromEntries(names.map((name) => [name, query.get(name)?.trim() ?? ""]).filter(([, value]) => value !== ""));
+export function parseBoardAddress(query: URLSearchParams): BoardAddress {
+  return Object.fromEntries(queryKeys.map((name) => [name, query.get(name)?.trim() ?? ""]).filter(([, value]) => value !== ""));
 }
 
 /** `?app=fleet-default/shop`, or "" for the board. */
-export function queryOf(address: Address): string {
-  const pairs = names.map((name): [string, string] => [name, address[name] ?? ""]).filter(([, value]) => value !== "");
+export function toQueryString(address: BoardAddress): string {
+  const pairs = queryKeys.map((name): [string, string] => [name, address[name] ?? ""]).filter(([, value]) => value !== "");
   return pairs.length === 0 ? "" : `?${new URLSearchParams(pairs).toString().replaceAll("%2F", "/")}`;
 }
 
-export function linkTo(address: Address): string {
-  return `./${queryOf(address)}`;
+export function toHref(address: BoardAddress): string {
+  return `./${toQueryString(address)}`;
 }
 
 /** The words by which `find` matches a stage's state. */
-export function searchWordsOf(state: StageState): string {
-  return stateNames[state];
+export function getStateSearchText(state: StageState): string {
+  return stageStateNames[state];
 }

@@ -8,12 +8,12 @@ const errors: unknown[] = [];
 afterEach(() => Promise.all(servers.splice(0).map((it) => it.close())));
 
 async function started(host = "127.0.0.1", port = 0): Promise<BoardServer> {
-  const questions = {
+  const handlers = {
     "view.json": (query: URLSearchParams) => Promise.resolve({ app: query.get("app") }),
     "broken.json": () => Promise.reject(new Error("a defect")),
   };
   const files = { "index.html": "page", "board.js": "x".repeat(5_000) };
-  const server = await startBoardServer({ host, port, files, questions, onError: (error) => errors.push(error) });
+  const server = await startBoardServer({ host, port, files, handlers, onError: (error) => errors.push(error) });
   servers.push(server);
   return server;
 }

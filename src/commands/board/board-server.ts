@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
 import { pageHeaders } from "../../http/page-headers.ts";
-import { closed, listen, urlOf } from "../../http/listening.ts";
+import { closeServer, listen, getServerUrl } from "../../http/listening.ts";
 
 export interface BoardServerOptions {
   readonly host: string;
@@ -12,7 +12,7 @@ export interface BoardServerOptions {
   /** The page's files, by name. */
   readonly files: Readonly<Record<string, string>>;
   /** What the page may ask for, by name. Each result is sent as JSON. */
-  readonly questions: Readonly<Record<string, (query: URLSearchParams) => Promise<unknown>>>;
+  readonly handlers: Readonly<Record<string, (query: URLSearchParams) => Promise<unknown>>>;
   readonly onError: (error: unknown) => void;
 }
 
@@ -44,8 +44,8 @@ const compressFromBytes = 2_048;
 export async function startBoardServer(options: BoardServerOptions): Promise<BoardServer> {
   const { host, port } = options;
   const server = await listen(createServer(), options).catch((error: NodeJS.ErrnoException) => {
-    const isOfPort = error.code === "EADDRINUSE" || error.code === "EACCES";
-    const remedy = isOfPort
+    const isPortError = error.code === "EADDRINUSE" || error.code === "EACCES";
+    const remedy = isPortError
       ? "Set --port to another port, or to 0 for any free port."
       : "Set --host to an IP address of this machine.";
     throw new Error(`cannot listen on port ${port} of ${host} (${error.code ?? error.message}). ${remedy}`, { cause: error });
@@ -53,49 +53,49 @@ export async function startBoardServer(options: BoardServerOptions): Promise<Boa
   const { address } = server.address() as { address: string };
   const isLocal = /^((::ffff:)?127\.|::1$)/.test(address);
   server.on("request", (request: IncomingMessage, response: ServerResponse) => {
-    answer(request, response, { ...options, isLocal }).catch((error: unknown) => {
+    handleRequest(request, response, { ...options, isLocal }).catch((error: unknown) => {
       options.onError(error);
-      end(response, 500, "Internal server error. See the board's log for details.");
+      sendText(response, 500, "Internal server error. See the board's log for details.");
     });
   });
-  return { url: `${urlOf(server)}/`, isLocal, close: () => closed(server) };
+  return { url: `${getServerUrl(server)}/`, isLocal, close: () => closeServer(server) };
 }
 
-async function answer(
+async function handleRequest(
   request: IncomingMessage,
   response: ServerResponse,
-  { files, questions, isLocal }: BoardServerOptions & { readonly isLocal: boolean },
+  { files, handlers, isLocal }: BoardServerOptions & { readonly isLocal: boolean },
 ): Promise<void> {
   for (const [name, value] of Object.entries(securityHeaders)) response.setHeader(name, value);
   // Another host name may belong to another site (DNS rebinding), whose pages must not read with the user's kubeconfig.
   if (isLocal && !localHost.test(request.headers.host ?? ""))
-    return end(response, 421, "This board only accepts the host names localhost and 127.0.0.1. Use one of them in the URL.");
+    return sendText(response, 421, "This board only accepts the host names localhost and 127.0.0.1. Use one of them in the URL.");
   if (request.method !== "GET" && request.method !== "HEAD")
-    return end(response.setHeader("allow", "GET, HEAD"), 405, "The board is read-only.");
+    return sendText(response.setHeader("allow", "GET, HEAD"), 405, "The board is read-only.");
   const [, path = "", query = ""] = /^([^?]*)(.*)$/s.exec(request.url ?? "") ?? [];
   const name = path.slice(path.lastIndexOf("/") + 1) || "index.html";
-  if (name === "healthz") return end(response, 200, "ok");
+  if (name === "healthz") return sendText(response, 200, "ok");
   const file = Object.hasOwn(files, name) ? files[name] : undefined;
-  if (file !== undefined) return await send(request, response, { name, text: file });
-  const question = Object.hasOwn(questions, name) ? questions[name] : undefined;
-  if (question !== undefined)
-    return await send(request, response, { name, text: JSON.stringify(await question(new URLSearchParams(query))) });
+  if (file !== undefined) return await sendBody(request, response, { name, text: file });
+  const handler = Object.hasOwn(handlers, name) ? handlers[name] : undefined;
+  if (handler !== undefined)
+    return await sendBody(request, response, { name, text: JSON.stringify(await handler(new URLSearchParams(query))) });
   // A prefix needs its last slash, or the page's relative addresses would leave it.
-  if (/^[\w-]+$/.test(name)) return end(response.setHeader("location", `./${name}/${query}`), 302, "");
-  end(response, 404, "Not found.");
+  if (/^[\w-]+$/.test(name)) return sendText(response.setHeader("location", `./${name}/${query}`), 302, "");
+  sendText(response, 404, "Not found.");
 }
 
 /** The page asks every few seconds, so an answer that it has already is not sent again. */
-async function send({ headers }: IncomingMessage, response: ServerResponse, { name, text }: { name: string; text: string }) {
-  const tag = `W/"${hash("sha1", text)}"`;
-  response.setHeader("etag", tag).setHeader("vary", "accept-encoding");
-  if (headers["if-none-match"] === tag) return void response.writeHead(304).end();
+async function sendBody({ headers }: IncomingMessage, response: ServerResponse, { name, text }: { name: string; text: string }) {
+  const etag = `W/"${hash("sha1", text)}"`;
+  response.setHeader("etag", etag).setHeader("vary", "accept-encoding");
+  if (headers["if-none-match"] === etag) return void response.writeHead(304).end();
   response.setHeader("content-type", contentTypes[name.split(".").at(-1) ?? ""] ?? "text/plain");
   if (text.length < compressFromBytes || !/\bgzip\b/.test(headers["accept-encoding"] ?? "")) return void response.end(text);
   const compressed = await promisify(gzip)(text);
   response.setHeader("content-encoding", "gzip").end(compressed);
 }
 
-function end(response: ServerResponse, status: number, text: string): void {
+function sendText(response: ServerResponse, status: number, text: string): void {
   response.writeHead(status, { "content-type": "text/plain; charset=utf-8" }).end(text);
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { tablesOf } from "./columns.ts";
+import { groupIntoTables } from "./columns.ts";
 
 test.each<[string, Record<string, string>, string[]]>([
   ["a missing stage", { a: "dev prod", b: "staging prod" }, ["dev, staging, prod: a b"]],
@@ -16,7 +16,7 @@ test.each<[string, Record<string, string>, string[]]>([
     name,
     stages: stages.split(" ").map((it) => ({ name: it, target: "" })),
   }));
-  const texts = tablesOf(apps).map(
+  const texts = groupIntoTables(apps).map(
     (table) => `${table.columns.map((it) => it.title).join(", ")}: ${table.apps.map((it) => it.name).join(" ")}`,
   );
   expect(texts).toEqual(expected);

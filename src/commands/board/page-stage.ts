@@ -1,9 +1,9 @@
-import type { App, Stage } from "../../core/history/questions/apps.ts";
+import type { HistoryApp, HistoryStage } from "../../core/history/queries/apps.ts";
 
 /** An app in one stage, under the name that it has on the front page. */
 export interface AppInStage {
   readonly name: string;
-  readonly stage: Stage;
+  readonly stage: HistoryStage;
 }
 
 /** A stage that a page is about. That of a whole GitRepo may have many apps. Any other is its own only app. */
@@ -12,14 +12,14 @@ export interface PageStage extends AppInStage {
 }
 
 /** `shown` are the apps of the front page. */
-export function pageStageOf(own: AppInStage, shown: readonly App[]): PageStage {
+export function toPageStage(own: AppInStage, shown: readonly HistoryApp[]): PageStage {
   const { history } = own.stage;
-  const isPart = (it: Stage) => it.history === history || it.history.whole === history;
+  const isPart = (it: HistoryStage) => it.history === history || it.history.parent === history;
   const apps = shown.flatMap(({ name, stages }) => stages.filter(isPart).map((stage) => ({ name, stage })));
   return { ...own, apps: apps.length > 0 ? apps : [own] };
 }
 
 /** True if the stage is that of a whole GitRepo whose apps have histories of their own. */
-export function isDivided({ stage, apps }: PageStage): boolean {
+export function hasPerAppHistories({ stage, apps }: PageStage): boolean {
   return apps.some((it) => it.stage.history !== stage.history);
 }

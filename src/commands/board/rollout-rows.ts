@@ -1,18 +1,19 @@
-import { errorOf, joinCauses } from "../../core/history/questions/cause-parts.ts";
+import { getCauseError, joinCauses } from "../../core/history/queries/cause-parts.ts";
 import type { AppStage, ListedRollout } from "./views.ts";
 
 /** A stage that gets a commit later than this was promoted to it, which is a rollout of its own. */
-const togetherMs = 3_600_000;
+const groupWindowMs = 3_600_000;
 
-type InStage = ListedRollout & { readonly name: string };
+type StageRollout = ListedRollout & { readonly name: string };
 
 /** The rows of an app's rollouts, newest first. Stages that got a change together, with the same outcome, share a row. */
 export function groupRollouts(stages: readonly Pick<AppStage, "name" | "rollouts">[]) {
-  const keyOf = (it: InStage) => JSON.stringify([it.commit, it.outcome, it.title, it.versions, it.rolledBackFrom, it.wasFound]);
+  const keyOf = (it: StageRollout) =>
+    JSON.stringify([it.commit, it.outcome, it.title, it.versions, it.rolledBackFrom, it.wasFound]);
   const all = stages.flatMap(({ name, rollouts }) => rollouts.map((it) => ({ ...it, name })));
-  const groups: [InStage, ...InStage[]][] = [];
+  const groups: [StageRollout, ...StageRollout[]][] = [];
   for (const it of all.sort((one, other) => one.startedMs - other.startedMs)) {
-    const group = groups.findLast(([first]) => it.startedMs - first.startedMs < togetherMs && keyOf(first) === keyOf(it));
+    const group = groups.findLast(([first]) => it.startedMs - first.startedMs < groupWindowMs && keyOf(first) === keyOf(it));
     if (group === undefined || group.some(({ name }) => name === it.name)) groups.push([it]);
     else group.push(it);
   }
@@ -22,7 +23,7 @@ export function groupRollouts(stages: readonly Pick<AppStage, "name" | "rollouts
     causes: [
       ...Map.groupBy(
         group.flatMap((it) => it.failure ?? []),
-        errorOf,
+        getCauseError,
       ).values(),
     ].map(joinCauses),
     tookMs: Math.max(...group.map(({ startedMs, endedMs = startedMs }) => endedMs - startedMs)),

@@ -1,7 +1,7 @@
 import type { AppVersion } from "../../core/app/version.ts";
-import type { Stage, StageState } from "../../core/history/questions/apps.ts";
-import type { Figures } from "../../core/history/questions/figures.ts";
-import type { Lacking } from "../../core/history/questions/lacking.ts";
+import type { HistoryStage, StageState } from "../../core/history/queries/apps.ts";
+import type { StageMetrics } from "../../core/history/queries/stage-metrics.ts";
+import type { StageGap } from "../../core/history/queries/stage-gaps.ts";
 import type {
   CurrentCommit,
   PastFailure,
@@ -11,13 +11,13 @@ import type {
   RunningCommit,
 } from "../../core/history/rollout-history.ts";
 import type { ExplanationByCluster } from "../explain/explanation-by-cluster.ts";
-import type { Writers } from "../history-writers.ts";
-import type { Address } from "./address.ts";
-import type { PendingChange } from "../../core/history/questions/what-runs.ts";
-import type { Block } from "../../core/history/questions/blocks.ts";
+import type { WriterStatus } from "../history-writers.ts";
+import type { BoardAddress } from "./address.ts";
+import type { PendingChange } from "../../core/history/queries/what-runs.ts";
+import type { BlockedGitRepo } from "../../core/history/queries/blocks.ts";
 
 /** What the page gets from `view.json`. A view holds only what it shows, because all histories together are many megabytes. */
-export interface Answer {
+export interface ViewResponse {
   /** The namespace that the board reads, in words. */
   readonly scope: string;
   /** Why the view is missing or not current, with the remedy; "" if it is current. */
@@ -25,12 +25,12 @@ export interface Answer {
   /** With a problem: when the cluster was last heard. */
   readonly lastHeardMs?: number;
   /** Whether `run` still writes the histories. Absent with a problem. */
-  readonly writers?: Writers;
+  readonly writers?: WriterStatus;
   /** null before the histories were read. */
-  readonly view: View | null;
+  readonly view: PageView | null;
 }
 
-export type View = BoardView | AppView | RolloutView | NothingView;
+export type PageView = BoardView | AppView | RolloutView | EmptyView;
 
 export interface BoardView {
   readonly kind: "board";
@@ -47,17 +47,17 @@ export interface BoardView {
   /** With a cluster: the number of stages that it may have too, because their history does not list all their clusters. */
   readonly unlistedCount: number;
   /** The GitRepos of the matching apps to which Fleet cannot apply commits. Absent if there are none. */
-  readonly blocks?: readonly Block[];
+  readonly blocks?: readonly BlockedGitRepo[];
   /** What qualifies a "deployed" among the apps that match, and the first names of those that it concerns. */
   readonly caveats?: readonly { readonly text: string; readonly apps: string }[];
 }
 
 export interface ListedApp {
-  /** Set if another app has its name: see `originsOf`. */
+  /** Set if another app has its name: see `describeAppOrigins`. */
   readonly origin?: string | undefined;
   readonly namespace: string;
   readonly name: string;
-  readonly stages: readonly StageNow[];
+  readonly stages: readonly StageView[];
   /** Set for a healthy bundle that has only CRDs or configuration. These come last. */
   readonly isFolded?: true;
   /** Set for a healthy app that changed in the last 24 hours. These come before the other healthy ones. */
@@ -65,8 +65,10 @@ export interface ListedApp {
 }
 
 /** A stage as it is now. */
-export interface StageNow
-  extends Pick<RolloutHistory, "target" | "gate">, Pick<Stage, "name" | "state" | "present" | "trouble" | "unseenSinceMs"> {
+export interface StageView
+  extends
+    Pick<RolloutHistory, "target" | "gate">,
+    Pick<HistoryStage, "name" | "state" | "present" | "problem" | "unseenSinceMs"> {
   /** The titles are those of the stage's last change. The stored counts are left out, because they are not the present ones. */
   readonly current: Omit<CurrentCommit, "clusters">;
   readonly running?: RunningCommit | undefined;
@@ -94,22 +96,22 @@ export interface StageNow
   readonly silentCount?: number | undefined;
   /** NAMESPACE/GITREPO. */
   readonly app: string;
-  /** See `Address.bundle`. */
+  /** See `BoardAddress.bundle`. */
   readonly bundle?: string | undefined;
   /** What the stage before runs and this one does not: the newest few of `count`. Absent if that is known to be nothing. */
-  readonly lacks?: Omit<Lacking, "from" | "to"> & { readonly from: string; readonly count: number };
+  readonly lacks?: Omit<StageGap, "from" | "to"> & { readonly from: string; readonly count: number };
 }
 
 /** What a page begins with: apps, grouped by their cause. */
-export interface Lead {
-  readonly groups: readonly LeadGroup[];
+export interface PageSummary {
+  readonly groups: readonly PageSummaryGroup[];
   /** The apps of further groups. */
   readonly moreCount: number;
 }
 
-export interface LeadGroup {
+export interface PageSummaryGroup {
   /** The first few of `count`. */
-  readonly apps: readonly LeadApp[];
+  readonly apps: readonly PageSummaryApp[];
   readonly count: number;
   /** "" for the apps that have none. */
   readonly cause: string;
@@ -120,9 +122,9 @@ export interface LeadGroup {
 }
 
 /** An app in the stages in which it looks the same. */
-export interface LeadApp {
+export interface PageSummaryApp {
   readonly name: string;
-  readonly address: Address;
+  readonly address: BoardAddress;
   readonly state: StageState | ListedRollout["outcome"];
   /** Without those that have no name. */
   readonly stages: readonly string[];
@@ -147,12 +149,12 @@ export interface AppView {
   /** Where the timeline begins. It ends now. */
   readonly fromMs: number;
   /** What is in trouble now. */
-  readonly lead: Lead;
+  readonly lead: PageSummary;
   readonly stages: readonly AppStage[];
 }
 
-export interface AppStage extends StageNow, Pick<RolloutHistory, "branch" | "knownSinceMs"> {
-  readonly figures: Figures;
+export interface AppStage extends StageView, Pick<RolloutHistory, "branch" | "knownSinceMs"> {
+  readonly figures: StageMetrics;
   /** Those that began in the period, newest first. */
   readonly rollouts: readonly ListedRollout[];
   /** Older ones that reach into the period. */
@@ -173,16 +175,16 @@ export interface ListedRollout extends Omit<
   | "outcome"
 > {
   readonly outcome: RolloutOutcome | "heldUp";
-  readonly address: Address;
+  readonly address: BoardAddress;
   readonly failure?: Omit<PastFailure, "error"> | undefined;
 }
 
 export interface RolloutView {
   readonly kind: "rollout";
   readonly appName: string;
-  readonly stage: StageNow;
+  readonly stage: StageView;
   /** The apps that the rollout changed, and then those that are in trouble beside it. */
-  readonly lead: Lead;
+  readonly lead: PageSummary;
   /** The names of the apps that the page may mention, by their Bundles. */
   readonly appNames: Readonly<Record<string, string>>;
   /** The commit that was asked for. It differs from the rollout's if it came with a later commit. */
@@ -190,24 +192,24 @@ export interface RolloutView {
   /** null for Fleet's current commit if that has changed nothing. */
   readonly rollout: PastRollout | null;
   /** The rollout's outcome, or without a rollout the stage's state. */
-  readonly outcome: LeadApp["state"];
+  readonly outcome: PageSummaryApp["state"];
   /** When another rollout took its place on every cluster, or the GitRepo was deleted. */
   readonly ranUntilMs?: number | undefined;
   /** True if Fleet's objects are about this rollout. */
   readonly isCurrent: boolean;
-  readonly older?: Address | undefined;
-  readonly newer?: Address | undefined;
+  readonly older?: BoardAddress | undefined;
+  readonly newer?: BoardAddress | undefined;
 }
 
 /** There is nothing to show, and the text says what to do about it. */
-export interface NothingView {
+export interface EmptyView {
   readonly kind: "nothing";
   readonly title: string;
   readonly text: string;
-  readonly link?: { readonly text: string; readonly address: Address };
+  readonly link?: { readonly text: string; readonly address: BoardAddress };
   /** What an ambiguous address can mean. */
-  readonly choices?: readonly NonNullable<NothingView["link"]>[];
+  readonly choices?: readonly NonNullable<EmptyView["link"]>[];
 }
 
 /** What the page gets from `clusters.json`: the verdict of `explain`, or why there is none. */
-export type ClustersAnswer = { readonly problem: string } | ExplanationByCluster;
+export type ClustersResponse = { readonly problem: string } | ExplanationByCluster;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { limits } from "../../core/limits.ts";
-import { checkSource, type Finding } from "./check-source.ts";
+import { checkSource, type CheckFinding } from "./check-source.ts";
 import { readSources } from "./source.ts";
 
 const good = `apiVersion: signalman.dev/v1alpha1
@@ -56,7 +56,7 @@ const badFiles: Readonly<Record<string, string>> = {
 };
 
 /** How deep is too deep depends on what is on the stack. */
-const placeOf = ({ line, column, message }: Finding) => `${line}:${message.includes("too deep") ? "…" : column}`;
+const placeOf = ({ line, column, message }: CheckFinding) => `${line}:${message.includes("too deep") ? "…" : column}`;
 
 test("each error has a position, the value found and a remedy", () => {
   const told = Object.entries(badFiles).map(([title, text]) => {

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { checkOutputs } from "../../settings/subcommand-settings.ts";
-import type { Finding } from "./check-source.ts";
+import type { CheckFinding } from "./check-source.ts";
 import { formatFindings } from "./format-findings.ts";
 
-const finding: Finding = {
+const finding: CheckFinding = {
   file: "a,b:c.yaml",
   line: 9,
   column: 3,

@@ -1,10 +1,10 @@
 import type { checkOutputs } from "../../settings/subcommand-settings.ts";
-import type { Finding } from "./check-source.ts";
+import type { CheckFinding } from "./check-source.ts";
 
-interface Report {
+interface FormatOptions {
   readonly output: (typeof checkOutputs)[number];
   readonly notifications: number;
-  readonly suggestions?: readonly Finding[];
+  readonly suggestions?: readonly CheckFinding[];
   /** The origins of fields. Only `json` has them, and only if there are some. */
   readonly rules?: readonly object[];
 }
@@ -19,18 +19,18 @@ interface Report {
  * File contents, file names and parser errors cannot inject a new line or a workflow command.
  */
 export function formatFindings(
-  findings: readonly Finding[],
-  { output, notifications, suggestions = [], rules = [] }: Report,
+  findings: readonly CheckFinding[],
+  { output, notifications, suggestions = [], rules = [] }: FormatOptions,
 ): string {
   switch (output) {
     case "text":
-      return [...findings, ...suggestions].map(textLine).join("");
+      return [...findings, ...suggestions].map(formatTextLine).join("");
     case "json":
       return `${JSON.stringify(
         {
           notifications,
-          findings: findings.map(jsonEntry),
-          suggestions: suggestions.map(jsonEntry),
+          findings: findings.map(toJsonEntry),
+          suggestions: suggestions.map(toJsonEntry),
           ...(rules.length > 0 && { rules }),
         },
         null,
@@ -38,39 +38,39 @@ export function formatFindings(
       )}\n`;
     case "github":
       return [
-        ...findings.map((it) => workflowCommand("error", it)),
-        ...suggestions.map((it) => workflowCommand("notice", it)),
+        ...findings.map((it) => formatWorkflowCommand("error", it)),
+        ...suggestions.map((it) => formatWorkflowCommand("notice", it)),
       ].join("");
   }
 }
 
-function textLine({ file, line, column, message, code }: Finding): string {
-  return `${visible(file)}:${line}:${column}: ${visible(message)} [${code}]\n`;
+function formatTextLine({ file, line, column, message, code }: CheckFinding): string {
+  return `${escapeInvisible(file)}:${line}:${column}: ${escapeInvisible(message)} [${code}]\n`;
 }
 
 /** Exactly the documented fields, in this order. */
-function jsonEntry({ file, line, column, code, message }: Finding): Finding {
+function toJsonEntry({ file, line, column, code, message }: CheckFinding): CheckFinding {
   return { file, line, column, code, message };
 }
 
 /** https://docs.github.com/actions/reference/workflow-commands-for-github-actions#setting-an-error-message */
-function workflowCommand(command: "error" | "notice", { file, line, column, code, message }: Finding): string {
-  const properties = Object.entries({ file: visible(file), line, col: column, title: code });
-  const shown = properties.map(([name, value]) => `${name}=${escapedProperty(String(value))}`);
-  return `::${command} ${shown.join(",")}::${escapedData(visible(message))}\n`;
+function formatWorkflowCommand(command: "error" | "notice", { file, line, column, code, message }: CheckFinding): string {
+  const properties = Object.entries({ file: escapeInvisible(file), line, col: column, title: code });
+  const shown = properties.map(([name, value]) => `${name}=${escapeProperty(String(value))}`);
+  return `::${command} ${shown.join(",")}::${escapeData(escapeInvisible(message))}\n`;
 }
 
 /** Escapes `%`, which begins an escape sequence for GitHub's runner. */
-function escapedData(text: string): string {
+function escapeData(text: string): string {
   return text.replaceAll("%", "%25");
 }
 
 /** Also escapes `:` and `,`, which would end the property. */
-function escapedProperty(text: string): string {
-  return escapedData(text).replaceAll(":", "%3A").replaceAll(",", "%2C");
+function escapeProperty(text: string): string {
+  return escapeData(text).replaceAll(":", "%3A").replaceAll(",", "%2C");
 }
 
 /** Escapes control, format and newline characters as `\u{…}`, so a finding stays on one line and cannot colour the terminal. */
-function visible(text: string): string {
+function escapeInvisible(text: string): string {
   return text.replaceAll(/[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/gu, (it) => `\\u{${it.codePointAt(0)?.toString(16)}}`);
 }

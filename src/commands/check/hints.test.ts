@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { notification } from "../../../test/modules/notifications/make-notification.ts";
 import { runCommand } from "../../../test/repository/docs/run-command.ts";
-import { check } from "../check.ts";
-import { render } from "../render.ts";
+import { checkCommand } from "../check.ts";
+import { renderCommand } from "../render.ts";
 
 const fileOf = (spec: string, kind = "Notification") =>
   `apiVersion: signalman.dev/v1alpha1\nkind: ${kind}\nmetadata: { name: hook${kind === "Notification" ? ", namespace: fleet-default" : ""} }\nspec: { ${spec} }\n`;
@@ -11,7 +11,7 @@ const hook = (webhook: string, fields = "") =>
 const text = "body: '{{type}} {{summary}}'";
 
 async function findErrors(file: string): Promise<readonly string[]> {
-  const { stdout, exitCode } = await runCommand(check, ["-"], file);
+  const { stdout, exitCode } = await runCommand(checkCommand, ["-"], file);
   const lines = stdout.split("\n").filter(Boolean);
   expect(exitCode).toBe(lines.length === 0 ? 0 : 1);
   return lines;
@@ -46,7 +46,7 @@ describe("plain text", () => {
     const specOf = (type: string) => hook(`format: template, contentType: "${type}", ${text}`);
     const sent = specOf("text/plain; charset=utf-8");
     expect(notification(sent).spec).toEqual(notification(specOf("text/plain")).spec);
-    const { stdout } = await runCommand(render, ["-", "--event=GitRepoReady"], fileOf(sent));
+    const { stdout } = await runCommand(renderCommand, ["-", "--event=GitRepoReady"], fileOf(sent));
     expect(stdout).toContain("content-type: text/plain; charset=utf-8\n");
     expect(await findErrors(fileOf(specOf("text/plain; charset=latin1")))).toEqual([expect.stringContaining("UnknownValue")]);
   });
@@ -55,7 +55,7 @@ describe("plain text", () => {
     const targets =
       "targets: [{ name: prod, match: { clusterName: c1 }, destinations: [{ name: hook, webhook: { format: template } }] }]";
     const { stdout, exitCode } = await runCommand(
-      render,
+      renderCommand,
       ["-", "--event=GitRepoReady"],
       fileOf(`${hook("body: '{}'")}, ${targets}`),
     );

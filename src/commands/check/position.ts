@@ -3,20 +3,20 @@ import type { Problem } from "../../core/notification/rule.ts";
 import type { ProblemCode } from "../../core/fields/problem-codes.ts";
 
 /** A place in a file; both count from 1. */
-export interface Position {
+export interface FilePosition {
   readonly line: number;
   readonly column: number;
 }
 
 /** One document of a file, with the data that maps its offsets to lines. */
-export interface PlacedDocument {
+export interface SourceDocument {
   readonly document: Document;
   readonly lines: LineCounter;
   readonly text: string;
 }
 
 /** Problems that concern a key and not its value. */
-const aboutNames = new Set<string>([
+const keyProblemCodes = new Set<string>([
   "DuplicateHeader",
   "InvalidHeaderName",
   "RenamedField",
@@ -31,70 +31,70 @@ const aboutNames = new Set<string>([
  * - a position inside the string, if the problem has `at`
  * - the last existing node of the path, if a field is missing
  */
-export function positionOf({ path, code, at }: Problem, placed: PlacedDocument): Position {
-  const { pair, node } = lastOn(path, placed.document);
-  if (at !== undefined && isScalar(node)) return inText(node, { at, placed });
-  const isName = pair !== null && (aboutNames.has(code) || isCollection(node) || node === null);
-  const place = isName ? pair.key : node;
-  return startOf(place as Node | null, placed);
+export function locateProblem({ path, code, at }: Problem, located: SourceDocument): FilePosition {
+  const { pair, node } = findLastNode(path, located.document);
+  if (at !== undefined && isScalar(node)) return locateInString(node, { at, located });
+  const isKey = pair !== null && (keyProblemCodes.has(code) || isCollection(node) || node === null);
+  const target = isKey ? pair.key : node;
+  return getStartPosition(target as Node | null, located);
 }
 
-interface Found {
+interface PathNode {
   readonly pair: Pair | null;
   readonly node: Node | null;
 }
 
 /** Follows the path as far as it leads. */
-function lastOn(path: Problem["path"], document: Document): Found {
-  let found: Found = { pair: null, node: document.contents };
+function findLastNode(path: Problem["path"], document: Document): PathNode {
+  let found: PathNode = { pair: null, node: document.contents };
   for (const key of path) {
-    const next = childOf(found.node, { key, document });
+    const next = getChild(found.node, { key, document });
     if (next === null) return found;
     found = next;
   }
   return found;
 }
 
-function childOf(parent: Node | null, { key, document }: { key: string | number; document: Document }): Found | null {
+function getChild(parent: Node | null, { key, document }: { key: string | number; document: Document }): PathNode | null {
   const node = isAlias(parent) ? (parent.resolve(document) ?? null) : parent;
   if (!isCollection(node)) return null;
   if (!isMap(node)) {
     const item = typeof key === "number" ? node.items[key] : undefined;
     return item === undefined || isPair(item) ? null : { pair: null, node: item as Node };
   }
-  const pair = node.items.find((it) => nameOf(it.key) === String(key));
-  return pair === undefined ? null : { pair, node: nodeOf(pair.value) };
+  const pair = node.items.find((it) => getKeyName(it.key) === String(key));
+  return pair === undefined ? null : { pair, node: getValueNode(pair.value) };
 }
 
 /** The property name of a key. Even a complex key, as in `[a]: b`, has one. */
-function nameOf(key: unknown): string {
+function getKeyName(key: unknown): string {
   return isScalar(key) && key.value === null ? "" : String(key).trim();
 }
 
 /** An omitted value has a node of length 0. Returns null for it, because the key is the better position. */
-function nodeOf(value: unknown): Node | null {
+function getValueNode(value: unknown): Node | null {
   const node = value as Node | null;
   return isScalar(node) && node.value === null ? null : node;
 }
 
 /** The position of an offset from the start of the file. */
-export function positionAt(offset: number, lines: LineCounter): Position {
+export function toFilePosition(offset: number, lines: LineCounter): FilePosition {
   const { line, col } = lines.linePos(offset);
   return { line: Math.max(line, 1), column: Math.max(col, 1) };
 }
 
-function startOf(node: Node | null, { lines }: PlacedDocument): Position {
-  return positionAt(node?.range?.[0] ?? 0, lines);
+function getStartPosition(node: Node | null, { lines }: SourceDocument): FilePosition {
+  return toFilePosition(node?.range?.[0] ?? 0, lines);
 }
 
 /**
  * A position inside a string. It is exact for a block (`|`) and for a one-line string without escapes. Otherwise it is the start
  * of the string, because folding and escapes are hard to map back.
  */
-function inText(node: Node, { at, placed }: { at: Position; placed: PlacedDocument }): Position {
-  const start = startOf(node, placed);
+function locateInString(node: Node, { at, located }: { at: FilePosition; located: SourceDocument }): FilePosition {
+  const start = getStartPosition(node, located);
   if (!isScalar(node) || !node.range) return start;
-  const source = placed.text.slice(node.range[0], node.range[1]);
+  const source = located.text.slice(node.range[0], node.range[1]);
   if (node.type === "BLOCK_LITERAL") {
     const body = source.slice(source.indexOf("\n") + 1);
     const explicit = /^\|[+-]?([1-9])/.exec(source)?.[1];

@@ -7,7 +7,7 @@ import { addAbortSignal, type Readable } from "node:stream";
 const sourceBytesMax = 8_388_608;
 
 /** One input to check. `file` is the name shown to the user; `-` is the standard input. */
-export interface Source {
+export interface SourceFile {
   readonly file: string;
   readonly text: string;
   /** True if the user named the file itself and not its folder. Such a file must contain an object. */
@@ -15,7 +15,7 @@ export interface Source {
 }
 
 /** A file that could not be read: its name and why. */
-export interface Unreadable {
+export interface UnreadableFile {
   readonly file: string;
   readonly reason: string;
 }
@@ -29,8 +29,8 @@ const extensions = /\.(ya?ml|json)$/i;
 export async function readSources(
   operands: readonly string[],
   { stdin, signal }: { stdin: Readable; signal: AbortSignal },
-): Promise<readonly (Source | Unreadable)[]> {
-  const sources: (Source | Unreadable)[] = [];
+): Promise<readonly (SourceFile | UnreadableFile)[]> {
+  const sources: (SourceFile | UnreadableFile)[] = [];
   for (const operand of operands) {
     if (operand === "-") {
       sources.push({ ...(await readSource({ file: "-", stream: addAbortSignal(signal, stdin) })), isNamed: true });
@@ -40,11 +40,11 @@ export async function readSources(
   return sources;
 }
 
-async function readFolder(folder: string, signal: AbortSignal): Promise<readonly (Source | Unreadable)[]> {
-  const sources: (Source | Unreadable)[] = [];
-  for (const file of await filesOf(folder)) sources.push(typeof file === "string" ? await readFile(file, signal) : file);
-  const nothing = { file: folder, reason: "the folder contains no .yaml, .yml or .json files" };
-  return sources.length > 0 ? sources : [nothing];
+async function readFolder(folder: string, signal: AbortSignal): Promise<readonly (SourceFile | UnreadableFile)[]> {
+  const sources: (SourceFile | UnreadableFile)[] = [];
+  for (const file of await listFiles(folder)) sources.push(typeof file === "string" ? await readFile(file, signal) : file);
+  const emptyFolder = { file: folder, reason: "the folder contains no .yaml, .yml or .json files" };
+  return sources.length > 0 ? sources : [emptyFolder];
 }
 
 async function isFolder(path: string): Promise<boolean> {
@@ -55,29 +55,29 @@ async function isFolder(path: string): Promise<boolean> {
 }
 
 /** The YAML and JSON files below a folder, and the folders that cannot be read. */
-async function filesOf(folder: string): Promise<readonly (string | Unreadable)[]> {
+async function listFiles(folder: string): Promise<readonly (string | UnreadableFile)[]> {
   let entries;
   try {
     entries = await readdir(folder, { withFileTypes: true });
   } catch (error) {
-    return [{ file: folder, reason: reasonOf(error) }];
+    return [{ file: folder, reason: describeReadError(error) }];
   }
-  const files: (string | Unreadable)[] = [];
+  const files: (string | UnreadableFile)[] = [];
   for (const entry of entries.sort((one, other) => (one.name < other.name ? -1 : 1))) {
     if (entry.name.startsWith(".") || entry.name === "node_modules") continue;
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) files.push(...(await filesOf(path)));
+    if (entry.isDirectory()) files.push(...(await listFiles(path)));
     else if (extensions.test(entry.name) && (entry.isFile() || (entry.isSymbolicLink() && !(await isFolder(path)))))
       files.push(path);
   }
   return files;
 }
 
-async function readFile(file: string, signal: AbortSignal): Promise<Source | Unreadable> {
+async function readFile(file: string, signal: AbortSignal): Promise<SourceFile | UnreadableFile> {
   return await readSource({ file, stream: createReadStream(file, { signal }) });
 }
 
-async function readSource({ file, stream }: { file: string; stream: Readable }): Promise<Source | Unreadable> {
+async function readSource({ file, stream }: { file: string; stream: Readable }): Promise<SourceFile | UnreadableFile> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   try {
@@ -87,7 +87,7 @@ async function readSource({ file, stream }: { file: string; stream: Readable }):
       if (bytes > sourceBytesMax) return { file, reason: `it is larger than ${sourceBytesMax / 2 ** 20} MiB. Split it` };
     }
   } catch (error) {
-    return { file, reason: reasonOf(error) };
+    return { file, reason: describeReadError(error) };
   }
   return { file, text: Buffer.concat(chunks).toString("utf8") };
 }
@@ -99,7 +99,7 @@ const reasons: Readonly<Record<string, string>> = {
   ENOENT: "it does not exist",
 };
 
-function reasonOf(error: unknown): string {
+function describeReadError(error: unknown): string {
   const code = (error as NodeJS.ErrnoException).code ?? String(error);
   return Object.hasOwn(reasons, code) ? `${reasons[code]} (${code})` : code;
 }

@@ -12,7 +12,7 @@ import {
   type YAMLMap,
 } from "yaml";
 import { limits } from "../../core/limits.ts";
-import { printable } from "../../core/fields/found.ts";
+import { quotePrintable } from "../../core/fields/format-value.ts";
 
 /** A YAML error. `offset` counts UTF-16 code units from the start of the file. */
 export interface YamlError {
@@ -21,12 +21,12 @@ export interface YamlError {
 }
 
 /** Control characters that YAML and kubectl reject (all but tab, LF, CR and NEL), and U+FFFD, which marks invalid UTF-8. */
-const unreadable = /[^\t\n\r\x20-\x7e\x85\xa0-\ufffc\u{10000}-\u{10ffff}]/u;
+const invalidCharacter = /[^\t\n\r\x20-\x7e\x85\xa0-\ufffc\u{10000}-\u{10ffff}]/u;
 
 /** The first character that YAML does not allow, or that kubectl misreads; null if there is none. */
-export function unreadableCharacter(text: string): YamlError | null {
-  const found = unreadable.exec(text);
-  if (found === null) return loneCarriageReturn(text);
+export function findInvalidCharacter(text: string): YamlError | null {
+  const found = invalidCharacter.exec(text);
+  if (found === null) return findBareCarriageReturn(text);
   const name = `U+${(found[0].codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
   const isOtherEncoding = /[\0\ufffd]/.test(text);
   const message = isOtherEncoding
@@ -36,7 +36,7 @@ export function unreadableCharacter(text: string): YamlError | null {
 }
 
 /** kubectl divides a file into documents only at lines that end with LF. So such a file is refused, and not converted. */
-function loneCarriageReturn(text: string): YamlError | null {
+function findBareCarriageReturn(text: string): YamlError | null {
   const offset = text.search(/\r(?![\r\n]|$)/);
   return offset === -1 ? null : { offset, message: "This line ends with a bare CR. Save the file with LF or CRLF line endings." };
 }
@@ -45,14 +45,15 @@ function loneCarriageReturn(text: string): YamlError | null {
  * The errors of a document, at most `limits.problemsMax`. Parse the document with `uniqueKeys: false`: the parser's own check
  * compares all pairs of keys, which takes minutes for 100,000 keys.
  */
-export function yamlErrors(document: Document.Parsed, text: string): readonly YamlError[] {
-  if (document.errors.length === 0) return [...repeatedKeys(document), ...aliasErrors(document)].slice(0, limits.problemsMax);
-  const copied = copiedAlong(text);
-  return copied === null ? causes(document.errors).slice(0, limits.problemsMax) : [copied];
+export function listYamlErrors(document: Document.Parsed, text: string): readonly YamlError[] {
+  if (document.errors.length === 0)
+    return [...findDuplicateKeys(document), ...findAliasErrors(document)].slice(0, limits.problemsMax);
+  const artifact = findPasteArtifact(text);
+  return artifact === null ? keepRootCauses(document.errors).slice(0, limits.problemsMax) : [artifact];
 }
 
 /** Finds characters that were copied from a web page with an example. The parser reports them at the wrong position. */
-function copiedAlong(text: string): YamlError | null {
+function findPasteArtifact(text: string): YamlError | null {
   const fence = /^(?:```|~~~)/m.exec(text);
   if (fence !== null) {
     return { offset: fence.index, message: "This line is a Markdown code fence. Remove it and the closing fence." };
@@ -64,20 +65,20 @@ function copiedAlong(text: string): YamlError | null {
 }
 
 /** Keeps only the root cause: after a tab or too deep nesting, the parser reports all that follows as errors. */
-function causes(errors: readonly YAMLError[]): readonly YamlError[] {
+function keepRootCauses(errors: readonly YAMLError[]): readonly YamlError[] {
   const tabs = errors.filter((it) => it.code === "TAB_AS_INDENT");
   const exhausted = errors.filter((it) => it.code === "RESOURCE_EXHAUSTION").slice(0, 1);
   const cause = tabs.length > 0 ? tabs : exhausted.length > 0 ? exhausted : errors;
-  return cause.map(({ code, pos, message }) => ({ offset: pos[0], message: sentenceOf(code, message) }));
+  return cause.map(({ code, pos, message }) => ({ offset: pos[0], message: describeParseError(code, message) }));
 }
 
-function sentenceOf(code: string, message: string): string {
+function describeParseError(code: string, message: string): string {
   if (code === "TAB_AS_INDENT") return "Invalid YAML: tabs are not allowed for indentation. Use spaces.";
   if (code === "RESOURCE_EXHAUSTION") return "The nesting is too deep to parse. A Notification needs far fewer levels.";
   return `Invalid YAML: ${message.split("\n", 1)[0] ?? ""}.`;
 }
 
-function repeatedKeys(document: Document.Parsed): readonly YamlError[] {
+function findDuplicateKeys(document: Document.Parsed): readonly YamlError[] {
   const errors: YamlError[] = [];
   visit(document, {
     Map(_, { items }: YAMLMap) {
@@ -85,8 +86,8 @@ function repeatedKeys(document: Document.Parsed): readonly YamlError[] {
       for (const { key } of items) {
         if (!isScalar(key)) continue;
         const { value } = key;
-        const message = `${printable(String(value))} appears twice in one object. Remove the duplicate.`;
-        if (seen.has(value)) errors.push({ offset: offsetOf(key), message });
+        const message = `${quotePrintable(String(value))} appears twice in one object. Remove the duplicate.`;
+        if (seen.has(value)) errors.push({ offset: getOffset(key), message });
         seen.add(value);
       }
     },
@@ -94,8 +95,8 @@ function repeatedKeys(document: Document.Parsed): readonly YamlError[] {
   return errors;
 }
 
-function aliasErrors(document: Document.Parsed): readonly YamlError[] {
-  const unknown = unknownAliases(document);
+function findAliasErrors(document: Document.Parsed): readonly YamlError[] {
+  const unknown = findUnknownAliases(document);
   if (unknown.length > 0) return unknown;
   try {
     document.toJS({ maxAliasCount: limits.yamlAliasesMax });
@@ -105,19 +106,19 @@ function aliasErrors(document: Document.Parsed): readonly YamlError[] {
     const message = isMerge
       ? "<< requires an object or an alias (*name) of an object. List the fields explicitly."
       : "The aliases (*name) in this document make it too large. Replace them with their values.";
-    return [{ offset: offsetOf(firstOf(document, isMerge ? isBadMerge : isAlias)), message }];
+    return [{ offset: getOffset(findFirstNode(document, isMerge ? isBadMerge : isAlias)), message }];
   }
 }
 
-function unknownAliases(document: Document.Parsed): readonly YamlError[] {
+function findUnknownAliases(document: Document.Parsed): readonly YamlError[] {
   const errors: YamlError[] = [];
   const anchors = new Set<string>();
   visit(document, {
     Node(_, node) {
       if (!isAlias(node)) anchors.add(node.anchor ?? "");
       else if (!anchors.has(node.source)) {
-        const message = `There is no anchor ${printable(`&${node.source}`)} before this alias. A string that starts with * must be quoted.`;
-        errors.push({ offset: offsetOf(node), message });
+        const message = `There is no anchor ${quotePrintable(`&${node.source}`)} before this alias. A string that starts with * must be quoted.`;
+        errors.push({ offset: getOffset(node), message });
       }
     },
   });
@@ -129,17 +130,17 @@ function isBadMerge(node: Node | Pair): boolean {
   return !isMap(node.value) && !isAlias(node.value) && !isSeq(node.value);
 }
 
-function firstOf(document: Document.Parsed, isIt: (node: Node | Pair) => boolean): unknown {
+function findFirstNode(document: Document.Parsed, predicate: (node: Node | Pair) => boolean): unknown {
   let found: unknown = null;
-  const look = (_: unknown, node: Node | Pair) => {
-    if (!isIt(node)) return undefined;
+  const visitNode = (_: unknown, node: Node | Pair) => {
+    if (!predicate(node)) return undefined;
     found = isNode(node) ? node : node.key;
     return visit.BREAK;
   };
-  visit(document, { Node: look, Pair: look });
+  visit(document, { Node: visitNode, Pair: visitNode });
   return found ?? document.contents;
 }
 
-function offsetOf(node: unknown): number {
+function getOffset(node: unknown): number {
   return isNode(node) ? (node.range?.[0] ?? 0) : 0;
 }

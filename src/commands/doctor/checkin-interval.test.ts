@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { useDoctorStage, withInstall } from "../../../test/support/samples/doctor-stage.ts";
 import type { FleetRecord } from "../../core/fleet/record.ts";
-import { compareCheckins, intervalFindings } from "./checkin-interval.ts";
-import type { ReadFleet } from "./read-fleet.ts";
-import { Remedies } from "./remedies.ts";
+import { compareCheckins, checkCheckinInterval } from "./checkin-interval.ts";
+import type { FleetObjects } from "./read-fleet.ts";
+import { RemedyBuilder } from "./remedies.ts";
 
 const start = useDoctorStage();
 const restart = "kubectl rollout restart deployment/fleet-controller --namespace cattle-fleet-system";
@@ -24,9 +24,9 @@ test.each<[own: number | null, fleet: number | null, ages: number[], advice: str
   const now = Date.UTC(2027, 0, 4);
   const records = ages.map((age) => ({ kind: "Cluster", displayName: `c${age}`, lastSeenMs: now - age * 60_000 }) as FleetRecord);
   const intervals = { ownMs: own && own * 60_000, fleetMs: fleet && fleet * 60_000 };
-  const checkins = compareCheckins({ records } as unknown as ReadFleet, intervals, now);
-  const remedies = new Remedies({ kubeconfig: "", kubeContext: "" }, {});
-  const findings = intervalFindings(checkins, { install: null, remedies, fleetNamespace: "fleet-system" });
+  const checkins = compareCheckins({ records } as unknown as FleetObjects, intervals, now);
+  const remedies = new RemedyBuilder({ kubeconfig: "", kubeContext: "" }, {});
+  const findings = checkCheckinInterval(checkins, { install: null, remedies, fleetNamespace: "fleet-system" });
   expect(findings.map((it) => /Set|restart/.exec(it.message)?.[0]).join()).toBe(advice);
   expect(checkins.expectedMs).toBe(expected * 60_000);
 });

@@ -1,39 +1,39 @@
-import { listNames } from "../../core/message/sentences/names.ts";
+import { formatNameList } from "../../core/message/sentences/names.ts";
 import { type Install, readInstalls } from "../../kubernetes/install/read-install.ts";
 import { type OrForbidden, type UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
 import { resources } from "../../kubernetes/resources.ts";
-import { type Finding, notChecked } from "./finding.ts";
+import { type DoctorFinding, createNotCheckedFinding } from "./finding.ts";
 
-export const defaultNamespace = "signalman";
+export const defaultInstallNamespace = "signalman";
 
-export interface Chosen {
+export interface InstallChoice {
   /** null if there is none. forbidden if it is not known, and then a finding says why. */
   readonly install: OrForbidden<Install | null>;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly DoctorFinding[];
   /** True if the user must name the install. */
   readonly isAmbiguous: boolean;
 }
 
-const unchecked = "Signalman's settings, grants and permissions";
+const uncheckedSubject = "Signalman's settings, grants and permissions";
 
 /**
  * Finds the install that remedies may change, and that may get the GitHub App's keys. Whoever may create a Deployment can give it
  * Signalman's label, and can write a Lease too. So without `namespace`, an install counts only if it is the only one, and is in the
  * default namespace or has a permission that only a cluster admin can grant.
  */
-export async function chooseInstall(reader: UserReader, namespace: string): Promise<Chosen> {
+export async function chooseInstall(reader: UserReader, namespace: string): Promise<InstallChoice> {
   const installs = await readInstalls(reader, namespace);
   if (installs === forbidden)
-    return { install: forbidden, findings: [notChecked(unchecked, "list Deployments")], isAmbiguous: false };
+    return { install: forbidden, findings: [createNotCheckedFinding(uncheckedSubject, "list Deployments")], isAmbiguous: false };
   const [install = null, ...others] = installs;
   const isTrusted = async (it: Install) =>
-    it.namespace === (namespace || defaultNamespace) ||
-    (await it.rights.allows({ verb: "update", resource: resources.deliveries, namespace: "" })) === true;
+    it.namespace === (namespace || defaultInstallNamespace) ||
+    (await it.permissions.allows({ verb: "update", resource: resources.deliveries, namespace: "" })) === true;
   if (install === null || (others.length === 0 && (await isTrusted(install))))
     return { install, findings: [], isAmbiguous: false };
   const candidates = installs.map((it) => it.namespace).sort();
   const message =
-    `${unchecked}: found a Deployment with Signalman's label in ${listNames(candidates, 0, Infinity)}. ` +
+    `${uncheckedSubject}: found a Deployment with Signalman's label in ${formatNameList(candidates, 0, Infinity)}. ` +
     "Anyone who can create a Deployment can set that label, so specify the namespace of your installation with --signalman-namespace.";
   return {
     install: forbidden,

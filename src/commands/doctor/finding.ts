@@ -5,7 +5,7 @@ import type { ShellCommand } from "../../core/text/shell-command.ts";
  * - warning: it arrives, but probably not as the reader wants.
  * - notChecked: the reader may not read what would show it.
  */
-export const severities = ["error", "warning", "notChecked"] as const;
+export const findingSeverities = ["error", "warning", "notChecked"] as const;
 
 /** The codes that only `doctor` has. It also uses those of Notifications. All are stable; docs/reference/doctor.md explains these. */
 export const doctorCodes = [
@@ -22,8 +22,8 @@ export const doctorCodes = [
   "UnsupportedVersion",
 ] as const;
 
-export interface Finding {
-  readonly severity: (typeof severities)[number];
+export interface DoctorFinding {
+  readonly severity: (typeof findingSeverities)[number];
   readonly code: string;
   /** What is wrong, and what to do. It may quote untrusted names, and never quotes a secret. */
   readonly message: string;
@@ -33,16 +33,16 @@ export interface Finding {
   readonly explains?: readonly string[];
 }
 
-export function notChecked(what: string, lackedRight: string): Finding {
+export function createNotCheckedFinding(what: string, missingPermission: string): DoctorFinding {
   return {
     severity: "notChecked",
     code: "NotChecked",
-    message: `${what}: you do not have permission to ${lackedRight}.`,
+    message: `${what}: you do not have permission to ${missingPermission}.`,
     commands: [],
   };
 }
 
 /** `1 cluster`, `1,000 clusters`. */
-export function counted(count: number, what: string): string {
+export function formatNounCount(count: number, what: string): string {
   return `${count.toLocaleString("en")} ${what}${count === 1 ? "" : "s"}`;
 }

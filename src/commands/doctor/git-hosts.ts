@@ -1,13 +1,13 @@
-import { siteAtHost } from "../../core/destination/hosts/github-site.ts";
-import { recipeFor } from "../../core/destination/no-account.ts";
-import { sourceKindOf } from "../../core/fleet/helm-op.ts";
+import { getGitHubUrlsByHost } from "../../core/destination/hosts/github-urls.ts";
+import { findHostRecipe } from "../../core/destination/no-account.ts";
+import { getSourceKind } from "../../core/fleet/helm-op.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import { parseRepository } from "../../core/git/parse-repository.ts";
 import type { Repository } from "../../core/git/relation.ts";
 import type { HelmValues } from "../helm-options.ts";
 
 /** A server that GitRepos read from. */
-export interface GitHost {
+export interface DetectedGitHost {
   readonly host: string;
   /** A guess from the address, since the server is not asked; null if the address does not say. */
   readonly product: string | null;
@@ -19,27 +19,29 @@ export interface GitHost {
 }
 
 /** The hosts, those with the most GitRepos first. A HelmOp has none. */
-export function gitHostsOf(gitRepos: readonly GitRepoRecord[]): readonly GitHost[] {
+export function detectGitHosts(gitRepos: readonly GitRepoRecord[]): readonly DetectedGitHost[] {
   const parsed = gitRepos.flatMap((gitRepo) => {
-    const repository = sourceKindOf(gitRepo.name) === "GitRepo" ? parseRepository(gitRepo.repo) : null;
+    const repository = getSourceKind(gitRepo.name) === "GitRepo" ? parseRepository(gitRepo.repo) : null;
     return repository === null ? [] : { gitRepo, repository };
   });
-  const hosts = [...Map.groupBy(parsed, (it) => it.repository.host)].flatMap(([host, own]): GitHost | [] => {
-    const ownGitRepos = own.map((it) => it.gitRepo);
+  const hosts = [...Map.groupBy(parsed, (it) => it.repository.host)].flatMap(([host, group]): DetectedGitHost | [] => {
+    const ownGitRepos = group.map((it) => it.gitRepo);
     // A tenant chooses the address, and the chart would reject this one.
     if (!/^[a-z0-9.-]+$/.test(host)) return { host, url: "", product: null, values: null, gitRepos: ownGitRepos };
-    const web = own.map((it) => URL.parse(it.gitRepo.repo)).find((it) => it?.protocol.startsWith("http") && it.hostname === host);
+    const web = group
+      .map((it) => URL.parse(it.gitRepo.repo))
+      .find((it) => it?.protocol.startsWith("http") && it.hostname === host);
     const url = web?.origin ?? `https://${host}`;
-    return own[0] === undefined ? [] : { host, url, ...productOf(own[0].repository, url), gitRepos: ownGitRepos };
+    return group[0] === undefined ? [] : { host, url, ...guessProduct(group[0].repository, url), gitRepos: ownGitRepos };
   });
   return hosts.sort((one, other) => other.gitRepos.length - one.gitRepos.length || (one.host < other.host ? -1 : 1));
 }
 
-function productOf(repository: Repository, url: string): Pick<GitHost, "product" | "values"> {
+function guessProduct(repository: Repository, url: string): Pick<DetectedGitHost, "product" | "values"> {
   const { host } = repository;
-  const recipe = recipeFor(repository);
+  const recipe = findHostRecipe(repository);
   if (recipe !== null) return { product: recipe.title, values: { "github.enabled": false } };
-  if (siteAtHost(host).hosts.has("github.com")) return { product: "GitHub", values: {} };
+  if (getGitHubUrlsByHost(host).hosts.has("github.com")) return { product: "GitHub", values: {} };
   if (/github|(?:^|\.)ghe\./.test(host))
     return { product: "GitHub Enterprise", values: { "env.GHE_HOST": URL.parse(url)?.host ?? host } };
   if (host.includes("gitlab")) return { product: "GitLab", values: { "gitlab.apiUrl": url } };
@@ -48,6 +50,6 @@ function productOf(repository: Repository, url: string): Pick<GitHost, "product"
 }
 
 /** The sentence for a host whose product is not known. */
-export function unknownHostText({ host, url }: GitHost): string {
+export function describeUnknownHost({ host, url }: DetectedGitHost): string {
   return `If ${host} is Gitea or GitLab, set gitea.apiUrl or gitlab.apiUrl to ${url || "its URL"}. If it is GitHub Enterprise, set env.GHE_HOST.`;
 }

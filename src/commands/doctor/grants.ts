@@ -6,7 +6,7 @@ import type { RepositoryGrant } from "../../core/notification/resolving/reposito
  * The grants that let exactly these GitRepos report, each once. A tenant chooses the address, so one that would read as a pattern
  * or as a second grant gets none.
  */
-export function grantsFor(gitRepos: readonly GitRepoRecord[]): readonly RepositoryGrant[] {
+export function buildGrants(gitRepos: readonly GitRepoRecord[]): readonly RepositoryGrant[] {
   const grants = gitRepos.flatMap(({ namespace, repo }) => {
     const parsed = parseRepository(repo);
     const repository = parsed === null ? "" : `${parsed.owner}/${parsed.name}`;

@@ -1,14 +1,14 @@
 import { formatDuration } from "../../core/fields/duration.ts";
-import { sourceKindOf } from "../../core/fleet/helm-op.ts";
+import { getSourceKind } from "../../core/fleet/helm-op.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import { limits } from "../../core/limits.ts";
-import { grantText, repositoryPolicy } from "../../core/notification/resolving/repository-policy.ts";
+import { formatGrant, createRepositoryPolicy } from "../../core/notification/resolving/repository-policy.ts";
 import type { UserReader } from "../../kubernetes/install/user-reader.ts";
 import { resources } from "../../kubernetes/resources.ts";
-import { settingsOfRun } from "../../settings/settings.ts";
+import { readRunSettings } from "../../settings/settings.ts";
 import type { HelmValues } from "../helm-options.ts";
-import { type GitHost, gitHostsOf, unknownHostText } from "./git-hosts.ts";
-import { grantsFor } from "./grants.ts";
+import { type DetectedGitHost, detectGitHosts, describeUnknownHost } from "./git-hosts.ts";
+import { buildGrants } from "./grants.ts";
 
 export interface NeededValues {
   readonly values: HelmValues;
@@ -22,15 +22,17 @@ export async function readNeededValues(
   checkinIntervalMs: number | null,
 ): Promise<readonly NeededValues[]> {
   const distinct = (names: readonly string[]) => [...new Set(names)].filter(Boolean).sort();
-  const [host] = gitHostsOf(gitRepos);
+  const [host] = detectGitHosts(gitRepos);
   // Only Rancher creates fleet-default. Every Fleet has fleet-local.
-  const [usual = gitRepos.length === 0 ? "fleet-local" : ""] = await filterExisting(reader, ["fleet-default"]);
-  const workspaces = distinct([usual, ...gitRepos.map((it) => it.namespace)]);
-  const isGranted = repositoryPolicy([]);
-  const grants = grantsFor(gitRepos.filter((it) => sourceKindOf(it.name) === "GitRepo" && !isGranted(it))).map(grantText);
+  const [defaultWorkspace = gitRepos.length === 0 ? "fleet-local" : ""] = await filterExistingNamespaces(reader, [
+    "fleet-default",
+  ]);
+  const workspaces = distinct([defaultWorkspace, ...gitRepos.map((it) => it.namespace)]);
+  const isGranted = createRepositoryPolicy([]);
+  const grants = buildGrants(gitRepos.filter((it) => getSourceKind(it.name) === "GitRepo" && !isGranted(it))).map(formatGrant);
   const shards = distinct(gitRepos.map((it) => it.shard)).filter(isShardName);
   const needed: readonly (NeededValues | false)[] = [
-    host !== undefined && host.product !== "GitHub" && valuesOfHost(host),
+    host !== undefined && host.product !== "GitHub" && getHostValues(host),
     workspaces.some((it) => it !== "fleet-default") && {
       values: { "secrets.namespaces": workspaces },
       why: "Chat and paging destinations read their Secrets from the workspace that contains the GitRepos.",
@@ -42,7 +44,7 @@ export async function readNeededValues(
     shards.length > 0 && { values: { shards }, why: "Each Fleet shard requires a Signalman shard." },
     checkinIntervalMs !== null &&
       checkinIntervalMs !== limits.checkinIntervalDefaultMs &&
-      isAllowedInterval(checkinIntervalMs) && {
+      isValidCheckinInterval(checkinIntervalMs) && {
         values: { "env.AGENT_CHECKIN_INTERVAL": formatDuration(checkinIntervalMs) },
         why: "This is the check-in interval of the Fleet agents.",
       },
@@ -51,12 +53,12 @@ export async function readNeededValues(
 }
 
 /** The values for a printed command. A grant needs the admin's judgement, so it has a finding of its own after the install. */
-export function valuesWithoutGrants(needed: readonly NeededValues[]): HelmValues {
+export function mergeValuesExceptGrants(needed: readonly NeededValues[]): HelmValues {
   return Object.fromEntries(needed.flatMap((it) => Object.entries(it.values)).filter(([path]) => path !== "repositoryPolicy"));
 }
 
 /** The chart rejects a namespace that does not exist. One that the user may not get counts as existing. */
-export async function filterExisting(reader: UserReader, namespaces: readonly string[]): Promise<readonly string[]> {
+export async function filterExistingNamespaces(reader: UserReader, namespaces: readonly string[]): Promise<readonly string[]> {
   const objects = await Promise.all(namespaces.map((name) => reader.get(resources.namespaces, { name })));
   return namespaces.filter((_, index) => objects[index] !== null);
 }
@@ -67,13 +69,13 @@ export function isShardName(name: string): boolean {
 }
 
 /** `run` does not start with another interval. */
-export function isAllowedInterval(ms: number): boolean {
-  return settingsOfRun({ args: [], env: { AGENT_CHECKIN_INTERVAL: formatDuration(ms) } }).agentCheckinIntervalMs === ms;
+export function isValidCheckinInterval(ms: number): boolean {
+  return readRunSettings({ args: [], env: { AGENT_CHECKIN_INTERVAL: formatDuration(ms) } }).agentCheckinIntervalMs === ms;
 }
 
-function valuesOfHost(host: GitHost): NeededValues {
+function getHostValues(host: DetectedGitHost): NeededValues {
   return {
     values: host.values ?? {},
-    why: host.values === null ? unknownHostText(host) : `Most GitRepos are on ${host.product}.`,
+    why: host.values === null ? describeUnknownHost(host) : `Most GitRepos are on ${host.product}.`,
   };
 }

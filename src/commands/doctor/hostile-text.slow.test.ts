@@ -55,10 +55,10 @@ function interceptResponses(): (change: (text: string) => string, restore?: (tex
       return mapTexts(await once([resource, address], () => get.value?.call(this, resource, address)), change);
     });
     vi.spyOn(UserReader.prototype, "list").mockImplementation(async function (this: UserReader, resource, options = {}) {
-      const { keeps = () => true, ...written } = options;
+      const { filter = () => true, ...written } = options;
       const where = mapTexts(written, restore);
       const objects = await once([resource, where], () => list.value?.call(this, resource, where));
-      return mapTexts(objects as readonly RawObject[], change).filter((it) => keeps(it));
+      return mapTexts(objects as readonly RawObject[], change).filter((it) => filter(it));
     });
   };
 }

@@ -4,8 +4,8 @@ import { runCommand } from "../../../test/repository/docs/run-command.ts";
 import { addRejectedReports } from "../../../test/support/samples/broken-installs.ts";
 import { type DoctorStage, useDoctorStage, withInstall } from "../../../test/support/samples/doctor-stage.ts";
 import { paste } from "../../../test/support/samples/paste.ts";
-import { check } from "../check.ts";
-import { explain } from "../explain.ts";
+import { checkCommand } from "../check.ts";
+import { explainCommand } from "../explain.ts";
 
 const start = useDoctorStage();
 
@@ -15,7 +15,10 @@ interface Manifest {
   readonly spec: { readonly gitRepos?: { readonly names: readonly string[] }; readonly destinations: readonly object[] };
 }
 
-/** Creates the manifests that `doctor` prints, and expects `check` to accept all Notifications of the cluster without a warning. */
+/**
+ * Creates the manifests that `doctor` prints, and expects `checkCommand` to accept all Notifications of the cluster without a
+ * warning.
+ */
 async function followAdvice(stage: DoctorStage): Promise<readonly Manifest[]> {
   const { findings } = JSON.parse((await stage.doctor("-o", "json")).stdout) as { findings: { commands: string[] }[] };
   const inputs = findings.flatMap((it) => it.commands).flatMap((it) => paste(it).input || []);
@@ -24,7 +27,7 @@ async function followAdvice(stage: DoctorStage): Promise<readonly Manifest[]> {
   stage.secret("fleet-default/pagerduty", { routingKey: "k" });
   const kinds = stage.objects.kinds.filter((it) => it.kind.endsWith("Notification"));
   const all = kinds.flatMap((it) => stage.objects.list(it).items).map((it) => stringify(it));
-  const checked = await runCommand(check, ["-"], all.join("---\n"));
+  const checked = await runCommand(checkCommand, ["-"], all.join("---\n"));
   expect([checked.exitCode, checked.stdout]).toEqual([0, ""]);
   return manifests.filter((it) => it.metadata.name !== "pagerduty");
 }
@@ -63,7 +66,9 @@ test("the workspace's override still applies", async () => {
   stage.notification("fleet-default/deployments", "destinations: [{ name: hook, webhook: { url: https://example.com/team } }]");
   expect(await followAdvice(stage)).toHaveLength(1);
   expect((await stage.findings()).findings).toEqual([]);
-  const { stdout } = await runCommand(explain, ["fleet-default/pay", "--notifications"], "", { KUBECONFIG: stage.kubeconfig });
+  const { stdout } = await runCommand(explainCommand, ["fleet-default/pay", "--notifications"], "", {
+    KUBECONFIG: stage.kubeconfig,
+  });
   expect(stdout).toContain("https://example.com/team");
 });
 

@@ -1,21 +1,21 @@
-import { findingProblems } from "../../core/active-rules/notification-report.ts";
-import { rulesOf } from "../../core/active-rules/notifications.ts";
-import { type RawObject, listOf, nameOf as rawNameOf, numberOf, objectOf } from "../../core/fleet/raw-value.ts";
-import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
+import { createProblemFinder } from "../../core/active-rules/notification-report.ts";
+import { resolveGitRepoRules } from "../../core/active-rules/notifications.ts";
+import { type RawObject, toArray, toName, toNumber, toObject } from "../../core/fleet/raw-value.ts";
+import { formatNotificationName } from "../../core/notification/resolving/context-conflicts.ts";
 import type { NotificationIdentity } from "../../core/notification/rule.ts";
 import { formatProblem } from "../../core/notification/schema/problem.ts";
 import { describeFallback } from "../../core/notification/resolving/spec-in-effect.ts";
-import { findingUnmatched } from "../../core/active-rules/preflight/unmatched.ts";
-import { type KnownNotification, keyOf } from "../../core/state/notification-set.ts";
-import { managerOf } from "../../kubernetes/install/read-install.ts";
-import { withoutSecrets } from "../../secrets/without-secrets.ts";
-import { type Finding, notChecked } from "./finding.ts";
-import type { Remedies, Remedy } from "./remedies.ts";
-import type { Survey } from "./survey.ts";
+import { createUnmatchedFinder } from "../../core/active-rules/preflight/unmatched.ts";
+import { type KnownNotification, getNotificationKey } from "../../core/state/notification-set.ts";
+import { getHelmRelease } from "../../kubernetes/install/read-install.ts";
+import { redactSecrets } from "../../secrets/redact-secrets.ts";
+import { type DoctorFinding, createNotCheckedFinding } from "./finding.ts";
+import type { RemedyBuilder, DoctorRemedy } from "./remedies.ts";
+import type { FleetSurvey } from "./survey.ts";
 
-interface Sources {
-  readonly survey: Survey;
-  readonly remedies: Remedies;
+interface CheckContext {
+  readonly survey: FleetSurvey;
+  readonly remedies: RemedyBuilder;
   /** As they were read, with their statuses. */
   readonly objects: readonly RawObject[];
   /** True if Signalman may be running, so that a status is not only its last word. */
@@ -23,62 +23,78 @@ interface Sources {
   /** True if all was read that a Notification's problems depend on. */
   readonly isComplete: boolean;
   /** What other checks have found. A condition that says the same is left out. */
-  readonly found: readonly Finding[];
+  readonly found: readonly DoctorFinding[];
 }
 
-interface Said {
-  readonly severity: Finding["severity"];
+interface Diagnosis {
+  readonly severity: DoctorFinding["severity"];
   readonly code: string;
   readonly message: string;
   readonly verb: "edit" | "describe";
 }
 
 /** The problems of each shown Notification. Signalman's own conditions come first. Without them, the core is asked here. */
-export function notificationFindings({ survey, remedies, objects, mayRun, isComplete, found }: Sources): readonly Finding[] {
+export function checkNotifications({
+  survey,
+  remedies,
+  objects,
+  mayRun,
+  isComplete,
+  found,
+}: CheckContext): readonly DoctorFinding[] {
   const { state, isShown } = survey;
-  const byKey = new Map(objects.map((it) => [keyOf(identityOf(it)), it]));
+  const byKey = new Map(objects.map((it) => [getNotificationKey(readIdentity(it)), it]));
   const explained = new Set(found.flatMap(({ code, explains = [] }) => explains.map((key) => `${code} ${key}`)));
   // This notes the conflicts between the rules.
-  for (const gitRepo of state.inventory.gitRepos()) rulesOf(state, gitRepo);
-  const findProblems = findingProblems(state);
-  const unmatchedOf = findingUnmatched(state);
-  const judgedHere = (known: KnownNotification): readonly Said[] => {
+  for (const gitRepo of state.inventory.gitRepos()) resolveGitRepoRules(state, gitRepo);
+  const findProblems = createProblemFinder(state);
+  const findUnmatched = createUnmatchedFinder(state);
+  const diagnoseLocally = (known: KnownNotification): readonly Diagnosis[] => {
     const { problems, warnings } = findProblems({
       known,
-      unmatched: known.notification === null ? [] : unmatchedOf(known.notification),
+      unmatched: known.notification === null ? [] : findUnmatched(known.notification),
     });
-    const said = (severity: Said["severity"], all: typeof problems, opening = "") =>
+    const said = (severity: Diagnosis["severity"], all: typeof problems, prefix = "") =>
       all
         .slice(0, 1)
-        .map(({ code }): Said => ({ severity, code, message: opening + all.map(formatProblem).join("\n"), verb: "edit" }));
+        .map(({ code }): Diagnosis => ({ severity, code, message: prefix + all.map(formatProblem).join("\n"), verb: "edit" }));
     const fallback = known.problems.length > 0 ? `${describeFallback(known.lastValid?.generation)} ` : "";
     return [...said("error", problems, fallback), ...said("warning", warnings)];
   };
-  return [...state.notifications.known].flatMap(([key, known]): readonly Finding[] => {
+  return [...state.notifications.known].flatMap(([key, known]): readonly DoctorFinding[] => {
     const { identity } = known;
     if (identity.kind === "Notification" && !isShown(identity.namespace)) return [];
-    const object = objectOf(byKey.get(key));
-    const status = objectOf(object["status"]);
-    const isCurrent = mayRun && numberOf(status["observedGeneration"]) === known.generation && "conditions" in status;
+    const object = toObject(byKey.get(key));
+    const status = toObject(object["status"]);
+    const isCurrent = mayRun && toNumber(status["observedGeneration"]) === known.generation && "conditions" in status;
     if (!isCurrent && !isComplete)
-      return [notChecked(`${nameOf(identity)}, which has no current status`, "read all the objects that it depends on")];
-    const said = isCurrent ? saidIn(status) : judgedHere(known);
+      return [
+        createNotCheckedFinding(
+          `${formatNotificationName(identity)}, which has no current status`,
+          "read all the objects that it depends on",
+        ),
+      ];
+    const said = isCurrent ? readDiagnoses(status) : diagnoseLocally(known);
     return (
       said
         // A message that is tried again and again is the one that is stuck.
         .filter((it) => !explained.has(`${it.code === "Retrying" ? "HeldBack" : it.code} ${key}`))
         .map(({ verb, message, ...it }) => {
-          const remedy = remedyFor(verb, object, remedies);
-          return { ...it, ...remedy, message: `${nameOf(identity)}: ${firstLines(withoutSecrets(message))}${remedy.message}` };
+          const remedy = buildRemedy(verb, object, remedies);
+          return {
+            ...it,
+            ...remedy,
+            message: `${formatNotificationName(identity)}: ${truncateLines(redactSecrets(message))}${remedy.message}`,
+          };
         })
     );
   });
 }
 
 /** Helm and Fleet would undo an edit of their object, or fail on it at the next upgrade. */
-function remedyFor(verb: Said["verb"], object: RawObject, remedies: Remedies): Remedy {
-  const { kind, namespace, name } = identityOf(object);
-  const manager = managerOf(object);
+function buildRemedy(verb: Diagnosis["verb"], object: RawObject, remedies: RemedyBuilder): DoctorRemedy {
+  const { kind, namespace, name } = readIdentity(object);
+  const manager = getHelmRelease(object);
   if (verb === "describe" || (manager.release === "" && !manager.isFromGit))
     return {
       message: "",
@@ -91,33 +107,37 @@ function remedyFor(verb: Said["verb"], object: RawObject, remedies: Remedies): R
 }
 
 /** The keys of the Notifications whose conditions say that a git host denies access. An outage has another reason. */
-export function findDenied(objects: readonly RawObject[]): ReadonlySet<string> {
-  const isDenied = ({ code }: Said) => ["NotInstalled", "NotFound", "Refused"].includes(code);
-  return new Set(objects.filter((it) => saidIn(objectOf(it["status"])).some(isDenied)).map((it) => keyOf(identityOf(it))));
+export function findDeniedNotifications(objects: readonly RawObject[]): ReadonlySet<string> {
+  const isDenied = ({ code }: Diagnosis) => ["NotInstalled", "NotFound", "Refused"].includes(code);
+  return new Set(
+    objects
+      .filter((it) => readDiagnoses(toObject(it["status"])).some(isDenied))
+      .map((it) => getNotificationKey(readIdentity(it))),
+  );
 }
 
-function identityOf({ kind, metadata }: RawObject): NotificationIdentity {
-  const { namespace, name } = objectOf(metadata);
-  return { kind: kind === "Notification" ? kind : "ClusterNotification", namespace: rawNameOf(namespace), name: rawNameOf(name) };
+function readIdentity({ kind, metadata }: RawObject): NotificationIdentity {
+  const { namespace, name } = toObject(metadata);
+  return { kind: kind === "Notification" ? kind : "ClusterNotification", namespace: toName(namespace), name: toName(name) };
 }
 
-function saidIn({ conditions }: RawObject): readonly Said[] {
-  return listOf(conditions)
-    .map(objectOf)
-    .flatMap(({ type, status, reason, message }): Said | [] => {
-      const said = { code: rawNameOf(reason), message: typeof message === "string" ? message : "" };
+function readDiagnoses({ conditions }: RawObject): readonly Diagnosis[] {
+  return toArray(conditions)
+    .map(toObject)
+    .flatMap(({ type, status, reason, message }): Diagnosis | [] => {
+      const details = { code: toName(reason), message: typeof message === "string" ? message : "" };
       if (type === "Ready" && reason !== "Valid")
-        return { ...said, severity: status === "True" ? "warning" : "error", verb: "edit" };
+        return { ...details, severity: status === "True" ? "warning" : "error", verb: "edit" };
       // "Invalid" only points to the other condition.
       if (type !== "Delivering" || status === "True" || reason === "Invalid") return [];
-      return { ...said, severity: reason === "BadReference" ? "warning" : "error", verb: "describe" };
+      return { ...details, severity: reason === "BadReference" ? "warning" : "error", verb: "describe" };
     });
 }
 
 const linesShownMax = 2;
 
 /** A condition has one line for each problem. */
-function firstLines(message: string): string {
+function truncateLines(message: string): string {
   const lines = message.split("\n");
   const more = lines.length - linesShownMax;
   return [...lines.slice(0, linesShownMax), ...(more > 0 ? [`(${more} more not shown.)`] : [])].join(" ");

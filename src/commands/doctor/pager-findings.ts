@@ -1,51 +1,53 @@
-import { appOfBundle } from "../../core/app/apps-on.ts";
+import { getBundleApp } from "../../core/app/app-resolver.ts";
 import { isWebhook } from "../../core/destination/kinds.ts";
-import { asksFor } from "../../core/message/asks-for.ts";
-import { reportedGitRepo } from "../../core/message/compose.ts";
-import { sampleMessage } from "../../core/message/sample-message.ts";
-import { listNames } from "../../core/message/sentences/names.ts";
-import { joinsOf } from "../../core/notification/presets/joins.ts";
+import { evaluateRuleFilter } from "../../core/message/rule-filter.ts";
+import { toMessageGitRepo } from "../../core/message/compose.ts";
+import { createSampleMessage } from "../../core/message/sample-message.ts";
+import { formatNameList } from "../../core/message/sentences/names.ts";
+import { getPresetJoinMode } from "../../core/notification/presets/joins.ts";
 import { type Rule, isMutedFor } from "../../core/notification/rule.ts";
-import { type CoreState, stagingOf } from "../../core/state/core-state.ts";
+import { type CoreState, getStageResolver } from "../../core/state/core-state.ts";
 import type { ShellCommand } from "../../core/text/shell-command.ts";
 import type { Stage } from "../../core/verdict/stage.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
-import { type Finding, counted } from "./finding.ts";
-import type { Remedies } from "./remedies.ts";
-import { type JudgedGitRepo, type Placed, type Survey, fullNameOf } from "./survey.ts";
-import { keyOf } from "../../core/state/notification-set.ts";
+import { type DoctorFinding, formatNounCount } from "./finding.ts";
+import type { RemedyBuilder } from "./remedies.ts";
+import { type SurveyedGitRepo, type StagedDeployment, type FleetSurvey, getGitRepoFullName } from "./survey.ts";
+import { getNotificationKey } from "../../core/state/notification-set.ts";
 
 /** One warning for each workspace with apps in production whose failure would page nobody. */
-export function pagerFindings(
-  { state, gitRepos }: Survey,
-  { install, remedies }: { install: Install | null; remedies: Remedies },
-): readonly Finding[] {
+export function checkPagingCoverage(
+  { state, gitRepos }: FleetSurvey,
+  { install, remedies }: { install: Install | null; remedies: RemedyBuilder },
+): readonly DoctorFinding[] {
   // The gauge has every app. Whether Alertmanager has a route for it cannot be seen from here.
   if (install?.settings.appMetrics === true) return [];
   const byNamespace = Map.groupBy(gitRepos, (it) => it.view.gitRepo.namespace);
-  return [...byNamespace].flatMap(([namespace, own]): Finding | [] => {
-    const uncovered = own.flatMap((it) => uncoveredApps(state, it).map((app) => ({ app, gitRepo: it.view.gitRepo })));
+  return [...byNamespace].flatMap(([namespace, workspaceGitRepos]): DoctorFinding | [] => {
+    const uncovered = workspaceGitRepos.flatMap((it) =>
+      listUncoveredApps(state, it).map((app) => ({ app, gitRepo: it.view.gitRepo })),
+    );
     if (uncovered[0] === undefined) return [];
     const apps = [...new Set(uncovered.map((it) => it.app))].sort();
-    const found = `Paging is not configured for ${counted(apps.length, "production app")} in ${namespace}: ${listNames(apps, 0)}.`;
-    const warning = (remedy: string, command: ShellCommand): Finding => ({
+    const problem = `Paging is not configured for ${formatNounCount(apps.length, "production app")} in ${namespace}: ${formatNameList(apps, 0)}.`;
+    const createWarning = (remedy: string, command: ShellCommand): DoctorFinding => ({
       severity: "warning",
       code: "NoPager",
-      message: `${found} ${remedy}`,
+      message: `${problem} ${remedy}`,
       commands: [command],
     });
     const hasPager =
-      own.some((it) => pagersOf(state, it).length > 0) ||
-      state.notifications.known.has(keyOf({ kind: "Notification", namespace, name: "pagerduty" }));
+      workspaceGitRepos.some((it) => listPagerRules(state, it).length > 0) ||
+      state.notifications.known.has(getNotificationKey({ kind: "Notification", namespace, name: "pagerduty" }));
     if (hasPager)
-      return warning(
+      return createWarning(
         "To see what the paging destination excludes, run:",
-        remedies.signalman(["explain", fullNameOf(uncovered[0].gitRepo), { "--notifications": true }]),
+        remedies.signalman(["explain", getGitRepoFullName(uncovered[0].gitRepo), { "--notifications": true }]),
       );
     const webhook = { preset: "pagerduty", auth: { body: { secretRef: { name: "pagerduty", key: "routingKey" } } } };
     const destinations = [{ name: "pagerduty", when: "production", webhook }];
     const create = remedies.createNotification({ name: "pagerduty", namespace }, { destinations });
-    return warning(
+    return createWarning(
       "Use Alertmanager (docs/guide/chat-and-paging.md). For PagerDuty, run this command and then run doctor again:",
       create,
     );
@@ -53,39 +55,39 @@ export function pagerFindings(
 }
 
 /** A webhook of the user's own is a pager only if it goes to PagerDuty. Nothing else shows what its receiver does. */
-function pagersOf({ notifications }: CoreState, { view: { gitRepo } }: JudgedGitRepo): readonly Rule[] {
+function listPagerRules({ notifications }: CoreState, { view: { gitRepo } }: SurveyedGitRepo): readonly Rule[] {
   const isPager = ({ config }: Rule) =>
-    isWebhook(config) && (joinsOf(config) === "alert" || /^https:\/\/[^/]*\.pagerduty\.com\//.test(config.url));
-  return notifications.resolution.rulesOf(gitRepo).rules.filter((it) => isPager(it) && !isMutedFor(it, gitRepo));
+    isWebhook(config) && (getPresetJoinMode(config) === "alert" || /^https:\/\/[^/]*\.pagerduty\.com\//.test(config.url));
+  return notifications.resolution.getRules(gitRepo).rules.filter((it) => isPager(it) && !isMutedFor(it, gitRepo));
 }
 
-function uncoveredApps(state: CoreState, judged: JudgedGitRepo): readonly string[] {
-  const covers = pagersOf(state, judged).map((rule) => covering(state, { rule, judged }));
-  const uncovered = judged.placed.filter((it) => it.stage.isProduction && !covers.some((cover) => cover(it)));
+function listUncoveredApps(state: CoreState, evaluated: SurveyedGitRepo): readonly string[] {
+  const covers = listPagerRules(state, evaluated).map((rule) => createCoverageTest(state, { rule, evaluated }));
+  const uncovered = evaluated.deployments.filter((it) => it.stage.isProduction && !covers.some((cover) => cover(it)));
   const bundles = new Set(uncovered.map((it) => it.deployment.bundleName));
-  return [...bundles].map((it) => appOfBundle(judged.view.gitRepo, it).name);
+  return [...bundles].map((it) => getBundleApp(evaluated.view.gitRepo, it).name);
 }
 
 /** Returns a test for whether the rule hears of a failure in one place. Its filter is asked once for each bundle and stage. */
-function covering(
+function createCoverageTest(
   state: CoreState,
-  { rule, judged: { view, apps } }: { rule: Rule; judged: JudgedGitRepo },
-): (placed: Placed) => boolean {
-  const staging = stagingOf(state, view, rule.targets);
+  { rule, evaluated: { view, apps } }: { rule: Rule; evaluated: SurveyedGitRepo },
+): (placed: StagedDeployment) => boolean {
+  const resolver = getStageResolver(state, view, rule.targets);
   const bundles = new Map([...view.bundles.values()].map((it) => [it.name, it]));
-  const place = { target: rule.target, gitRepo: reportedGitRepo(view.gitRepo) };
-  const hears = (name: string, stage: Stage) =>
+  const sampleFields = { target: rule.target, gitRepo: toMessageGitRepo(view.gitRepo) };
+  const matchesFailure = (name: string, stage: Stage) =>
     (["AppFailed", "GitRepoFailed"] as const).some((event) => {
-      const sample = sampleMessage(event, place, apps.identityOf(bundles.get(name) ?? { name }));
-      return asksFor(rule, { ...sample, stages: [stage] }).kind === "yes";
+      const sample = createSampleMessage(event, sampleFields, apps.getIdentity(bundles.get(name) ?? { name }));
+      return evaluateRuleFilter(rule, { ...sample, stages: [stage] }).kind === "yes";
     });
-  const answers = new Map<string, boolean>();
+  const cache = new Map<string, boolean>();
   return ({ deployment }) => {
-    if (staging.targetOn(deployment) !== rule.target) return false;
-    const stage = staging.stageOn(deployment, rule.target);
+    if (resolver.findTarget(deployment) !== rule.target) return false;
+    const stage = resolver.getStage(deployment, rule.target);
     const key = `${deployment.bundleName} ${stage.isProduction} ${stage.name}`;
-    const answer = answers.get(key) ?? hears(deployment.bundleName, stage);
-    answers.set(key, answer);
-    return answer;
+    const isCovered = cache.get(key) ?? matchesFailure(deployment.bundleName, stage);
+    cache.set(key, isCovered);
+    return isCovered;
   };
 }

@@ -1,5 +1,5 @@
-import { SecretValueUsers } from "../../core/fleet/errors/error-source.ts";
-import { project } from "../../core/fleet/project.ts";
+import { SecretValueTracker } from "../../core/fleet/errors/error-source.ts";
+import { projectObject } from "../../core/fleet/project.ts";
 import type { RawObject } from "../../core/fleet/raw-value.ts";
 import type { FleetObjectKind, FleetRecord } from "../../core/fleet/record.ts";
 import type { DeliveryDocument } from "../../core/delivery/stream/delivery-document.ts";
@@ -8,23 +8,23 @@ import { type UserReader, forbidden } from "../../kubernetes/install/user-reader
 import type { KubernetesObject } from "../../kubernetes/kubernetes-object.ts";
 import type { KubernetesResource } from "../../kubernetes/resource-path.ts";
 import { resources } from "../../kubernetes/resources.ts";
-import { kindsWithout } from "../../kubernetes/watch-fleet.ts";
+import { listFleetKinds } from "../../kubernetes/watch-fleet.ts";
 
 export type ReadKind = FleetObjectKind | "Notification" | "ClusterNotification" | "Delivery";
 
 /** Fleet's objects and Signalman's, as far as the user may read them. */
-export interface ReadFleet {
+export interface FleetObjects {
   /** The Clusters come first. */
   readonly records: readonly FleetRecord[];
   readonly notifications: readonly RawObject[];
   readonly deliveries: readonly DeliveryDocument[];
   /** The kinds that the user may not list at all. */
-  readonly unread: ReadonlySet<ReadKind>;
+  readonly forbiddenKinds: ReadonlySet<ReadKind>;
   /** True if a kind could be listed only in the user's own namespace. */
-  readonly isNarrowed: boolean;
+  readonly isNamespaceOnly: boolean;
 }
 
-interface Reading {
+interface ReadOptions {
   /** Where a kind is listed if the user may not list it in all namespaces. */
   readonly namespace: string;
   /** False if the cluster lacks Signalman's CRDs. */
@@ -37,31 +37,35 @@ interface Reading {
 const progressEvery = 5_000;
 
 /** These kinds are not in the namespaces of the GitRepos. */
-const elsewhere: ReadonlySet<ReadKind> = new Set(["BundleDeployment", "ClusterNotification"]);
+const nonWorkspaceKinds: ReadonlySet<ReadKind> = new Set(["BundleDeployment", "ClusterNotification"]);
 
 /** Reads each kind once. Fleet's objects are reduced to records as they arrive. Throws KubernetesError, but not for a refusal. */
-export async function readFleet(reader: UserReader, { namespace, hasOwnKinds, onProgress }: Reading): Promise<ReadFleet> {
+export async function readFleetObjects(
+  reader: UserReader,
+  { namespace, hasOwnKinds, onProgress }: ReadOptions,
+): Promise<FleetObjects> {
   const read = { records: [] as FleetRecord[], notifications: [] as RawObject[], deliveries: [] as DeliveryDocument[] };
-  const unread = new Set<ReadKind>();
-  let [count, isNarrowed] = [0, false];
-  const list = async (kind: ReadKind, resource: KubernetesResource, take: (object: RawObject) => unknown) => {
+  const forbiddenKinds = new Set<ReadKind>();
+  let [count, isNamespaceOnly] = [0, false];
+  const list = async (kind: ReadKind, resource: KubernetesResource, onObject: (object: RawObject) => unknown) => {
     if (!hasOwnKinds && resource.group === resources.notifications.group) return;
-    const keeps = (object: RawObject) => {
-      take(object);
+    const filter = (object: RawObject) => {
+      onObject(object);
       count += 1;
       if (count % progressEvery === 0) onProgress(count);
       return false;
     };
-    if ((await reader.list(resource, { keeps })) !== forbidden) return;
-    if (elsewhere.has(kind) || (await reader.list(resource, { namespace, keeps })) === forbidden) unread.add(kind);
-    else isNarrowed = true;
+    if ((await reader.list(resource, { filter })) !== forbidden) return;
+    if (nonWorkspaceKinds.has(kind) || (await reader.list(resource, { namespace, filter })) === forbidden)
+      forbiddenKinds.add(kind);
+    else isNamespaceOnly = true;
   };
-  const secretValueUsers = new SecretValueUsers();
-  const [first, ...others] = kindsWithout().map(
+  const secretValueTracker = new SecretValueTracker();
+  const [first, ...others] = listFleetKinds().map(
     ({ kind, resource }) =>
       () =>
         list(kind, resource, (object) => {
-          const record = project(object, { kind, secretValueUsers });
+          const record = projectObject(object, { kind, secretValueTracker });
           if (record !== null) read.records.push(record);
         }),
   );
@@ -74,5 +78,5 @@ export async function readFleet(reader: UserReader, { namespace, hasOwnKinds, on
     ),
     list("Delivery", resources.deliveries, (it) => read.deliveries.push(fromDeliveryObject(it as unknown as KubernetesObject))),
   ]);
-  return { ...read, unread, isNarrowed };
+  return { ...read, forbiddenKinds, isNamespaceOnly };
 }

@@ -4,12 +4,12 @@ import { parse } from "yaml";
 import { brokenInstalls, helmAnnotations, hookWith, patchMetadata } from "../../../test/support/samples/broken-installs.ts";
 import { type DoctorStage, useDoctorStage, withInstall } from "../../../test/support/samples/doctor-stage.ts";
 import { paste } from "../../../test/support/samples/paste.ts";
-import type { Finding } from "./finding.ts";
+import type { DoctorFinding } from "./finding.ts";
 
 const start = useDoctorStage();
 const fromGit = { labels: { "objectset.rio.cattle.io/hash": "1" } };
 const jsonOf = async (stage: DoctorStage) =>
-  JSON.parse((await stage.doctor("-o", "json")).stdout) as { findings: Finding[]; helmValues: object };
+  JSON.parse((await stage.doctor("-o", "json")).stdout) as { findings: DoctorFinding[]; helmValues: object };
 
 describe("a Secret of Fleet's", () => {
   const states: Record<string, (stage: DoctorStage, fullName: string) => void> = {

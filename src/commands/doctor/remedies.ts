@@ -1,53 +1,59 @@
-import { type Argument, type Options, type ShellCommand, pipeCommands, shellCommand } from "../../core/text/shell-command.ts";
+import {
+  type ShellArgument,
+  type ShellOptions,
+  type ShellCommand,
+  pipeCommands,
+  buildShellCommand,
+} from "../../core/text/shell-command.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
 import type { Settings } from "../../settings/settings.ts";
-import { pathOf, programName, readPublishedChart } from "../distribution.ts";
-import { type HelmValues, helmOptions } from "../helm-options.ts";
+import { resolveInstallPath, getProgramName, readPublishedChart } from "../distribution.ts";
+import { type HelmValues, toHelmOptions } from "../helm-options.ts";
 import type { Invocation } from "../invocation.ts";
-import type { Finding } from "./finding.ts";
+import type { DoctorFinding } from "./finding.ts";
 
-export type Remedy = Pick<Finding, "message" | "commands">;
+export type DoctorRemedy = Pick<DoctorFinding, "message" | "commands">;
 
 /** Writes commands for the cluster that the reader has asked about, which need not be that of the current context. */
-export class Remedies {
-  readonly #kubeconfig: Options;
+export class RemedyBuilder {
+  readonly #kubeconfig: ShellOptions;
   readonly #context: string | undefined;
   readonly #program: string;
   readonly #publishedChart = readPublishedChart();
-  readonly #chart = this.#publishedChart ?? pathOf("deploy/chart");
+  readonly #chart = this.#publishedChart ?? resolveInstallPath("deploy/chart");
 
   constructor({ kubeconfig, kubeContext }: Pick<Settings, "kubeconfig" | "kubeContext">, env: Invocation["env"]) {
     const isInherited = kubeconfig === "" || kubeconfig === env["KUBECONFIG"];
     this.#kubeconfig = isInherited ? {} : { "--kubeconfig": kubeconfig };
     this.#context = kubeContext || undefined;
-    this.#program = programName(env);
+    this.#program = getProgramName(env);
   }
 
-  kubectl(...args: readonly Argument[]): ShellCommand {
-    return shellCommand(["kubectl", this.#kubeconfig, { "--context": this.#context }, ...args]);
+  kubectl(...args: readonly ShellArgument[]): ShellCommand {
+    return buildShellCommand(["kubectl", this.#kubeconfig, { "--context": this.#context }, ...args]);
   }
 
-  helm(...args: readonly Argument[]): ShellCommand {
-    return shellCommand(["helm", this.#kubeconfig, { "--kube-context": this.#context }, ...args]);
+  helm(...args: readonly ShellArgument[]): ShellCommand {
+    return buildShellCommand(["helm", this.#kubeconfig, { "--kube-context": this.#context }, ...args]);
   }
 
   /** `env` has assignments, such as `GHE_HOST=github.example.com`. */
-  signalman(args: readonly Argument[], env: readonly string[] = []): ShellCommand {
+  signalman(args: readonly ShellArgument[], env: readonly string[] = []): ShellCommand {
     const program = [...(env.length === 0 ? [] : ["env", ...env]), this.#program];
-    return shellCommand([...program, ...args, this.#kubeconfig, { "--context": this.#context }]);
+    return buildShellCommand([...program, ...args, this.#kubeconfig, { "--context": this.#context }]);
   }
 
   /** Unlike `kubectl apply`, the command cannot replace an object of the same name. */
   createNotification(metadata: { readonly name: string; readonly namespace: string }, spec: object): ShellCommand {
     const manifest = JSON.stringify({ apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata, spec });
-    return pipeCommands(shellCommand(["echo", manifest]), this.kubectl("create", { "--filename": "-" }));
+    return pipeCommands(buildShellCommand(["echo", manifest]), this.kubectl("create", { "--filename": "-" }));
   }
 
   /**
    * Installs the chart with the recommended settings. A release may already exist, and then keeps its values.
    * `message` is the start of a sentence, such as "To install Signalman".
    */
-  install(message: string, namespace: string, values: HelmValues): Remedy {
+  install(message: string, namespace: string, values: HelmValues): DoctorRemedy {
     const needsImage = this.#publishedChart === null;
     const command = this.helm(
       "upgrade",
@@ -56,7 +62,7 @@ export class Remedies {
       this.#chart,
       { "--namespace": namespace, "--create-namespace": true, "--reset-then-reuse-values": true, "--wait": true },
       { "--set": needsImage ? { prefix: "image.repository=", variable: "IMAGE" } : undefined },
-      ...helmOptions({ recommended: "byApp", ...values }),
+      ...toHelmOptions({ recommended: "byApp", ...values }),
     );
     return {
       message: `${message}, ${needsImage ? "set IMAGE to your image repository and " : ""}run:`,
@@ -69,7 +75,7 @@ export class Remedies {
    * Fleet would undo the command, so an install from git gets the values instead. So does a subchart, because the command would
    * replace its parent chart. `inputs` are values that the user supplies.
    */
-  upgrade(install: Install, { message, values = {}, inputs = [] }: Upgrade): Remedy {
+  upgrade(install: Install, { message, values = {}, inputs = [] }: UpgradeOptions): DoctorRemedy {
     const listed = Object.entries(values).map(([path, value]) => `${path}: ${JSON.stringify(value)}`);
     const change = `change ${install.isSubchart ? "the subchart's" : "its"} Helm values`;
     if (install.isFromGit) {
@@ -82,15 +88,15 @@ export class Remedies {
     }
     const options = { "--namespace": install.namespace, "--reset-then-reuse-values": true, "--wait": true } as const;
     // Server-side apply fails on a field that was changed by hand. Helm 3 needs no option for that, and rejects this one.
-    const mode: Options = install.isByHelm4 ? { "--server-side=false": true } : {};
+    const mode: ShellOptions = install.isByHelm4 ? { "--server-side=false": true } : {};
     return {
       message,
-      commands: [this.helm("upgrade", install.release, this.#chart, options, mode, ...helmOptions(values), ...inputs)],
+      commands: [this.helm("upgrade", install.release, this.#chart, options, mode, ...toHelmOptions(values), ...inputs)],
     };
   }
 
   /** Sets a variable of `run`. With Helm, that is done by `values`. */
-  setting(install: Install, { variable, ...upgrade }: Upgrade & { readonly variable: string }): Remedy {
+  setVariable(install: Install, { variable, ...upgrade }: UpgradeOptions & { readonly variable: string }): DoctorRemedy {
     if (install.release !== "") return this.upgrade(install, upgrade);
     const deployments = install.shards.map((it) => `deployment/${it.deployment}`);
     const command = this.kubectl("set", "env", ...deployments, { "--namespace": install.namespace }, variable);
@@ -98,8 +104,8 @@ export class Remedies {
   }
 }
 
-interface Upgrade {
+interface UpgradeOptions {
   readonly message: string;
   readonly values?: HelmValues;
-  readonly inputs?: readonly Options[];
+  readonly inputs?: readonly ShellOptions[];
 }

@@ -1,30 +1,30 @@
 import type { ClusterRecord, GitRepoRecord } from "../../core/fleet/record.ts";
 import { isFleetCredential } from "../../core/fleet/is-fleet-credential.ts";
-import { isKubeconfigAmong } from "../../core/fleet/is-kubeconfig.ts";
-import { type RawObject, listOf, nameOf as rawNameOf, objectOf } from "../../core/fleet/raw-value.ts";
-import { listNames } from "../../core/message/sentences/names.ts";
-import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
-import { type NotificationIdentity, type SecretReference, authorOf } from "../../core/notification/rule.ts";
-import { type SecretNeed, secretNeedOf, secretsOf } from "../../core/state/secret-needs.ts";
-import type { Use } from "../../core/active-rules/preflight/uses.ts";
-import { keyOf } from "../../core/state/notification-set.ts";
-import { trySecrets } from "../../engine/check-secrets.ts";
+import { isClusterKubeconfig } from "../../core/fleet/is-kubeconfig.ts";
+import { type RawObject, toArray, toName, toObject } from "../../core/fleet/raw-value.ts";
+import { formatNameList } from "../../core/message/sentences/names.ts";
+import { formatNotificationName } from "../../core/notification/resolving/context-conflicts.ts";
+import { type NotificationIdentity, type SecretReference, getRuleAuthor } from "../../core/notification/rule.ts";
+import { type SecretNeed, getSecretNeed, listNeededSecrets } from "../../core/state/secret-needs.ts";
+import type { PreflightRuleUse } from "../../core/active-rules/preflight/rule-uses.ts";
+import { getNotificationKey } from "../../core/state/notification-set.ts";
+import { verifySecrets } from "../../engine/check-secrets.ts";
 import { type Install, installSelector } from "../../kubernetes/install/read-install.ts";
 import { type UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
 import { resources } from "../../kubernetes/resources.ts";
-import { valueIn } from "../../kubernetes/secret-reader.ts";
+import { getSecretValue } from "../../kubernetes/secret-reader.ts";
 import { SecretMissingError } from "../../secrets/secret-missing-error.ts";
 import { UnusableSecretError } from "../../secrets/unusable-secret-error.ts";
-import { type Finding, notChecked } from "./finding.ts";
-import { filterExisting } from "./helm-values.ts";
-import type { Remedies, Remedy } from "./remedies.ts";
-import { type SecretProblem, secretRemedy } from "./secret-remedies.ts";
+import { type DoctorFinding, createNotCheckedFinding } from "./finding.ts";
+import { filterExistingNamespaces } from "./helm-values.ts";
+import type { RemedyBuilder, DoctorRemedy } from "./remedies.ts";
+import { type DoctorSecretProblem, buildSecretRemedy } from "./secret-remedies.ts";
 
-type Needing = Pick<Use, "rule" | "shownBy">;
+type RuleUse = Pick<PreflightRuleUse, "rule" | "shownBy">;
 
-export interface SecretSources {
+export interface SecretCheckContext {
   readonly reader: UserReader;
-  readonly remedies: Remedies;
+  readonly remedies: RemedyBuilder;
   /** Without it, the label and Signalman's permissions are not checked. */
   readonly install: Install | null;
   readonly clusters: readonly ClusterRecord[];
@@ -32,101 +32,111 @@ export interface SecretSources {
 }
 
 /** One key of a Secret, as one rule reads it. */
-interface Wanted extends SecretReference {
-  readonly use: Needing;
+interface RequiredKey extends SecretReference {
+  readonly use: RuleUse;
   readonly need: SecretNeed;
 }
 
-type Problem = Omit<SecretProblem, "keys">;
+type Problem = Omit<DoctorSecretProblem, "keys">;
 
 /** Reads the Secrets of these rules with the user's rights, and judges them as the install does. No value leaves this function. */
-export async function secretFindings(uses: readonly Needing[], sources: SecretSources): Promise<readonly Finding[]> {
-  const wanted = uses.flatMap((use) => {
-    const need = secretNeedOf(use.rule);
-    return need === null ? [] : secretsOf(need).map((it): Wanted => ({ ...it, use, need }));
+export async function findSecretProblems(
+  uses: readonly RuleUse[],
+  context: SecretCheckContext,
+): Promise<readonly DoctorFinding[]> {
+  const required = uses.flatMap((use) => {
+    const need = getSecretNeed(use.rule);
+    return need === null ? [] : listNeededSecrets(need).map((it): RequiredKey => ({ ...it, use, need }));
   });
-  const faulty: (Wanted & Problem)[] = [];
-  const unread = new Set<string>();
-  for (const same of Map.groupBy(wanted, (it) => `${placeOf(it)} ${it.key} ${it.need.key}`).values()) {
-    const [first] = same as [Wanted];
-    const problem = await findProblem(first, sources);
-    if (problem === forbidden) unread.add(placeOf(first));
-    else if (problem !== null) for (const it of same) faulty.push({ ...it, ...problem });
+  const failures: (RequiredKey & Problem)[] = [];
+  const unreadable = new Set<string>();
+  for (const group of Map.groupBy(required, (it) => `${getSecretPath(it)} ${it.key} ${it.need.key}`).values()) {
+    const [first] = group as [RequiredKey];
+    const problem = await findProblem(first, context);
+    if (problem === forbidden) unreadable.add(getSecretPath(first));
+    else if (problem !== null) for (const it of group) failures.push({ ...it, ...problem });
   }
-  const findings = [...Map.groupBy(faulty, (it) => `${placeOf(it)} ${it.fault} ${it.why}`).values()].map((same) => {
-    const [first] = same as [Wanted & Problem];
-    const problem = isFleetCredential(sources.gitRepos, first) ? ({ fault: "fleetCredential" } as const) : first;
-    const keys = [...new Set(same.map((it) => it.key))];
-    const { found, remedy, commands } = secretRemedy(first, { ...problem, keys }, sources.remedies);
-    return findingOf(same, found, { message: remedy, commands });
+  const findings = [...Map.groupBy(failures, (it) => `${getSecretPath(it)} ${it.fault} ${it.why}`).values()].map((group) => {
+    const [first] = group as [RequiredKey & Problem];
+    const problem = isFleetCredential(context.gitRepos, first) ? ({ fault: "fleetCredential" } as const) : first;
+    const keys = [...new Set(group.map((it) => it.key))];
+    const { found, remedy, commands } = buildSecretRemedy(first, { ...problem, keys }, context.remedies);
+    return createFinding(group, found, { message: remedy, commands });
   });
-  const ofUnread = unread.size === 0 ? [] : [notChecked(`The Secret ${listNames([...unread], 0)}`, "get it")];
-  return [...(await reachFindings(wanted, sources)), ...findings, ...ofUnread];
+  const uncheckedFindings =
+    unreadable.size === 0 ? [] : [createNotCheckedFinding(`The Secret ${formatNameList([...unreadable], 0)}`, "get it")];
+  return [...(await checkSecretAccess(required, context)), ...findings, ...uncheckedFindings];
 }
 
-function placeOf({ namespace, name }: Pick<Wanted, "namespace" | "name">): string {
+function getSecretPath({ namespace, name }: Pick<RequiredKey, "namespace" | "name">): string {
   return `${namespace}/${name}`;
 }
 
-class UnreadError extends Error {}
+class SecretForbiddenError extends Error {}
 
-function readingWith({ reader, install, clusters }: SecretSources): (reference: SecretReference) => Promise<string> {
+function createSecretGetter({ reader, install, clusters }: SecretCheckContext): (reference: SecretReference) => Promise<string> {
   const policy = {
     requiresLabel: install?.settings.requireSecretLabel ?? false,
-    isKubeconfig: async (namespace: string, name: string) => isKubeconfigAmong(clusters, namespace, name),
+    isKubeconfig: async (namespace: string, name: string) => isClusterKubeconfig(clusters, namespace, name),
   };
   return async (reference) => {
     const object = await reader.get(resources.secrets, reference);
-    if (object === forbidden) throw new UnreadError();
-    return await valueIn(object, reference, policy);
+    if (object === forbidden) throw new SecretForbiddenError();
+    return await getSecretValue(object, reference, policy);
   };
 }
 
-async function findProblem(wanted: Wanted, sources: SecretSources): Promise<Problem | typeof forbidden | null> {
-  const secret = readingWith(sources);
+async function findProblem(required: RequiredKey, context: SecretCheckContext): Promise<Problem | typeof forbidden | null> {
+  const readSecret = createSecretGetter(context);
   try {
-    await secret(wanted);
+    await readSecret(required);
   } catch (error) {
-    if (error instanceof UnreadError) return forbidden;
-    if (error instanceof SecretMissingError) return { fault: error.finding.fault };
+    if (error instanceof SecretForbiddenError) return forbidden;
+    if (error instanceof SecretMissingError) return { fault: error.finding.problem };
     throw error;
   }
-  const error = await trySecrets(wanted.need, { secret }, sources.reader.signal).catch((it: unknown) => it);
-  const isOfKey = (it: SecretReference) => placeOf(it) === placeOf(wanted) && it.key === wanted.key;
-  return error instanceof UnusableSecretError && isOfKey(error.reference) ? { fault: "unusable", why: error.why } : null;
+  const error = await verifySecrets(required.need, { readSecret }, context.reader.signal).catch((it: unknown) => it);
+  const isSameKey = (it: SecretReference) => getSecretPath(it) === getSecretPath(required) && it.key === required.key;
+  return error instanceof UnusableSecretError && isSameKey(error.reference) ? { fault: "unusable", why: error.why } : null;
 }
 
 /** The Notification that names the Secret: the lowest override that does, or else the one that has the destination. */
-function findAuthor({ use: { rule }, name }: Wanted): NotificationIdentity {
-  const namesSecret = (written: object | undefined) =>
-    JSON.stringify({ ...written, name: undefined }).includes(`"name":${JSON.stringify(name)}`);
-  return rule.levels?.findLast((it) => namesSecret(it.written))?.notification ?? authorOf(rule);
+function findAuthor({ use: { rule }, name }: RequiredKey): NotificationIdentity {
+  const namesSecret = (spec: object | undefined) =>
+    JSON.stringify({ ...spec, name: undefined }).includes(`"name":${JSON.stringify(name)}`);
+  return rule.levels?.findLast((it) => namesSecret(it.configured))?.notification ?? getRuleAuthor(rule);
 }
 
-function findingOf(wanted: readonly Wanted[], found: string, { message, commands }: Remedy): Finding {
-  const who = listNames([...new Set(wanted.map((it) => nameOf(findAuthor(it))))], 0, 2);
-  const explains = [...new Set(wanted.flatMap((it) => it.use.shownBy).map(keyOf))];
-  return { severity: "error", code: "SecretMissing", message: `${found}, so ${who} cannot send. ${message}`, commands, explains };
+function createFinding(required: readonly RequiredKey[], found: string, { message, commands }: DoctorRemedy): DoctorFinding {
+  const authors = formatNameList([...new Set(required.map((it) => formatNotificationName(findAuthor(it))))], 0, 2);
+  const explains = [...new Set(required.flatMap((it) => it.use.shownBy).map(getNotificationKey))];
+  return {
+    severity: "error",
+    code: "SecretMissing",
+    message: `${found}, so ${authors} cannot send. ${message}`,
+    commands,
+    explains,
+  };
 }
 
 /** One finding for all Secrets that Signalman's account may not read. */
-async function reachFindings(
-  wanted: readonly Wanted[],
-  { reader, remedies, install }: SecretSources,
-): Promise<readonly Finding[]> {
+async function checkSecretAccess(
+  required: readonly RequiredKey[],
+  { reader, remedies, install }: SecretCheckContext,
+): Promise<readonly DoctorFinding[]> {
   if (install === null) return [];
-  const answers: (boolean | typeof forbidden)[] = [];
-  for (const { namespace, name } of wanted)
-    answers.push(await install.rights.allows({ verb: "get", resource: resources.secrets, namespace, name }));
-  const beyond = wanted.filter((_, index) => answers[index] === false);
-  if (beyond.length === 0)
-    return answers.includes(forbidden)
-      ? [notChecked("Whether Signalman can read the Secrets", "read its roles and their bindings")]
+  const results: (boolean | typeof forbidden)[] = [];
+  for (const { namespace, name } of required)
+    results.push(await install.permissions.allows({ verb: "get", resource: resources.secrets, namespace, name }));
+  const denied = required.filter((_, index) => results[index] === false);
+  if (denied.length === 0)
+    return results.includes(forbidden)
+      ? [createNotCheckedFinding("Whether Signalman can read the Secrets", "read its roles and their bindings")]
       : [];
   // A namespace that does not exist has no Secret either, which another finding says.
-  const namespaces = await filterExisting(reader, [...new Set(beyond.map((it) => it.namespace))]);
+  const namespaces = await filterExistingNamespaces(reader, [...new Set(denied.map((it) => it.namespace))]);
   if (namespaces.length === 0) return [];
-  const found = `Signalman does not have permission to read the Secret ${listNames([...new Set(beyond.map(placeOf))], 0)}`;
+  const found = `Signalman does not have permission to read the Secret ${formatNameList([...new Set(denied.map(getSecretPath))], 0)}`;
   const role = "signalman-secrets";
   if (install.release === "") {
     const account = `${install.namespace}:${install.serviceAccount}`;
@@ -134,14 +144,14 @@ async function reachFindings(
       remedies.kubectl("create", "role", role, { "--namespace": it, "--verb": "get", "--resource": "secrets" }),
       remedies.kubectl("create", "rolebinding", role, { "--namespace": it, "--role": role, "--serviceaccount": account }),
     ]);
-    return [findingOf(beyond, found, { message: "To grant access, run:", commands })];
+    return [createFinding(denied, found, { message: "To grant access, run:", commands })];
   }
-  const keeps = ({ metadata, subjects }: RawObject) =>
-    objectOf(metadata)["name"] === role && listOf(subjects).some((it) => objectOf(it)["namespace"] === install.namespace);
-  const bindings = await reader.list(resources.roleBindings, { labelSelector: installSelector, keeps });
-  const message = `Add ${listNames(namespaces, 0)} to the Helm value secrets.namespaces.`;
+  const filter = ({ metadata, subjects }: RawObject) =>
+    toObject(metadata)["name"] === role && toArray(subjects).some((it) => toObject(it)["namespace"] === install.namespace);
+  const bindings = await reader.list(resources.roleBindings, { labelSelector: installSelector, filter });
+  const message = `Add ${formatNameList(namespaces, 0)} to the Helm value secrets.namespaces.`;
   // A list that lacks the namespaces which are allowed now would take them away.
-  if (bindings === forbidden) return [findingOf(beyond, found, { message, commands: [] })];
-  const all = [...new Set([...bindings.map((it) => rawNameOf(objectOf(it["metadata"])["namespace"])), ...namespaces])].sort();
-  return [findingOf(beyond, found, remedies.upgrade(install, { message, values: { "secrets.namespaces": all } }))];
+  if (bindings === forbidden) return [createFinding(denied, found, { message, commands: [] })];
+  const all = [...new Set([...bindings.map((it) => toName(toObject(it["metadata"])["namespace"])), ...namespaces])].sort();
+  return [createFinding(denied, found, remedies.upgrade(install, { message, values: { "secrets.namespaces": all } }))];
 }

@@ -1,42 +1,42 @@
 import { completeNotifications } from "../../core/active-rules/change-notifications.ts";
-import { type AppsOn, appsOn } from "../../core/app/apps-on.ts";
+import { type AppResolver, createAppResolver } from "../../core/app/app-resolver.ts";
 import type { GitRepoView } from "../../core/fleet/inventory.ts";
 import type { BundleDeploymentRecord, GitRepoRecord } from "../../core/fleet/record.ts";
-import { anyRepository, repositoryPolicy } from "../../core/notification/resolving/repository-policy.ts";
-import { followGitRepo } from "../../core/reconcile/decide-git-repo.ts";
-import { Judging } from "../../core/reconcile/judging.ts";
+import { allowAnyRepository, createRepositoryPolicy } from "../../core/notification/resolving/repository-policy.ts";
+import { updateGitRepoMemory } from "../../core/reconcile/decide-git-repo.ts";
+import { GitRepoEvaluator } from "../../core/reconcile/git-repo-evaluator.ts";
 import { type CoreState, newCoreState } from "../../core/state/core-state.ts";
 import { type CoreInput, step } from "../../core/step.ts";
 import type { Rollout } from "../../core/verdict/rollout.ts";
 import type { Stage } from "../../core/verdict/stage.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
 import { forbidden } from "../../kubernetes/install/user-reader.ts";
-import type { ReadFleet } from "./read-fleet.ts";
+import type { FleetObjects } from "./read-fleet.ts";
 
 /** One bundle on one cluster. */
-export interface Placed {
+export interface StagedDeployment {
   readonly deployment: BundleDeploymentRecord;
   readonly target: string;
   readonly stage: Stage;
 }
 
-export interface JudgedGitRepo {
+export interface SurveyedGitRepo {
   /** Its GitRepo has the names of its apps. */
   readonly view: GitRepoView;
   /** One for each target, as the gauge of failing apps divides the clusters. */
   readonly rollouts: readonly Rollout[];
-  readonly apps: AppsOn;
-  readonly placed: readonly Placed[];
+  readonly apps: AppResolver;
+  readonly deployments: readonly StagedDeployment[];
 }
 
 /** The fleet as the core of `run` sees it. */
-export interface Survey {
+export interface FleetSurvey {
   /** It has taken all objects, and has decided nothing. */
   readonly state: CoreState;
   /** True for the namespaces that the reader has asked about. */
   readonly isShown: (namespace: string) => boolean;
   /** Those of the shown namespaces, sorted. */
-  readonly gitRepos: readonly JudgedGitRepo[];
+  readonly gitRepos: readonly SurveyedGitRepo[];
   readonly now: number;
 }
 
@@ -44,17 +44,17 @@ export interface Survey {
  * Gives the objects to the core, with the settings of the install. Without `synced` the core returns no effect. Each GitRepo is
  * then judged once. `namespace` is "" for all.
  */
-export function survey(
-  { records, notifications, deliveries }: ReadFleet,
+export function surveyFleet(
+  { records, notifications, deliveries }: FleetObjects,
   { install, namespace, now }: { install: Install | null; namespace: string; now: number },
-): Survey {
+): FleetSurvey {
   const gitHub = install?.gitHub ?? forbidden;
   const state = newCoreState({
     shard: "",
     installation: install?.settings.name ?? "",
-    repositoryPolicy: install === null ? anyRepository : repositoryPolicy(install.settings.repositoryPolicy),
+    repositoryPolicy: install === null ? allowAnyRepository : createRepositoryPolicy(install.settings.repositoryPolicy),
     ...(gitHub !== forbidden && {
-      ownSite: gitHub.site,
+      ownHostUrls: gitHub.site,
       isOwnHost: (host) => gitHub.hasCredentials && gitHub.site.hosts.has(host),
     }),
   });
@@ -67,27 +67,29 @@ export function survey(
   completeNotifications(state, now);
   const isShown = (it: string) => namespace === "" || it === namespace;
   const shown = [...state.inventory.gitRepos()].filter((it) => isShown(it.namespace) && !it.deleting);
-  const sorted = shown.sort((one, other) => (fullNameOf(one) < fullNameOf(other) ? -1 : 1));
-  return { state, isShown, gitRepos: sorted.flatMap((it) => judged(state, it, now) ?? []), now };
+  const sorted = shown.sort((one, other) => (getGitRepoFullName(one) < getGitRepoFullName(other) ? -1 : 1));
+  return { state, isShown, gitRepos: sorted.flatMap((it) => evaluateGitRepo(state, it, now) ?? []), now };
 }
 
-export function fullNameOf({ namespace, name }: Pick<GitRepoRecord, "namespace" | "name">): string {
+export function getGitRepoFullName({ namespace, name }: Pick<GitRepoRecord, "namespace" | "name">): string {
   return `${namespace}/${name}`;
 }
 
-function judged(state: CoreState, gitRepo: GitRepoRecord, now: number): JudgedGitRepo | null {
-  const seen = state.inventory.view(gitRepo.uid);
-  if (seen === null) return null;
-  const { view, memory } = followGitRepo(state, seen, now);
-  const judging = new Judging(state, { view, memory, rules: [] }, now);
-  const targets = state.notifications.resolution.finestTargetsOf(gitRepo);
-  const rollouts = targets.targets.map(({ name: target }) => judging.of({ targets, target, readsWorkloads: false }).rollout);
+function evaluateGitRepo(state: CoreState, gitRepo: GitRepoRecord, now: number): SurveyedGitRepo | null {
+  const inventoryView = state.inventory.view(gitRepo.uid);
+  if (inventoryView === null) return null;
+  const { view, memory } = updateGitRepoMemory(state, inventoryView, now);
+  const evaluator = new GitRepoEvaluator(state, { view, memory, rules: [] }, now);
+  const targets = state.notifications.resolution.getFinestTargets(gitRepo);
+  const rollouts = targets.targets.map(
+    ({ name: target }) => evaluator.evaluate({ targets, target, readsWorkloads: false }).rollout,
+  );
   const [first] = rollouts;
   if (first === undefined) return null;
-  const staging = judging.stagingOf(targets);
-  const placed = [...view.bundleDeployments.values()].map((deployment) => {
-    const target = staging.targetOn(deployment) ?? "";
-    return { deployment, target, stage: staging.stageOn(deployment, target) };
+  const resolver = evaluator.getResolver(targets);
+  const deployments = [...view.bundleDeployments.values()].map((deployment) => {
+    const target = resolver.findTarget(deployment) ?? "";
+    return { deployment, target, stage: resolver.getStage(deployment, target) };
   });
-  return { view, rollouts, apps: appsOn(first, {}), placed };
+  return { view, rollouts, apps: createAppResolver(first, {}), deployments };
 }

@@ -1,73 +1,77 @@
-import { sourceKindOf, objectNameOf } from "../../core/fleet/helm-op.ts";
+import { getSourceKind, getObjectName } from "../../core/fleet/helm-op.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
-import { listNames } from "../../core/message/sentences/names.ts";
-import { isHistory } from "../../core/notification/resolving/context-conflicts.ts";
-import { grantText } from "../../core/notification/resolving/repository-policy.ts";
+import { formatNameList } from "../../core/message/sentences/names.ts";
+import { isHistoryRule } from "../../core/notification/resolving/context-conflicts.ts";
+import { formatGrant } from "../../core/notification/resolving/repository-policy.ts";
 import { isMutedFor } from "../../core/notification/rule.ts";
 import type { CoreState } from "../../core/state/core-state.ts";
-import { keyOf } from "../../core/state/notification-set.ts";
+import { getNotificationKey } from "../../core/state/notification-set.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
-import { pathOf } from "../distribution.ts";
-import { type Finding, counted } from "./finding.ts";
-import { grantsFor } from "./grants.ts";
+import { resolveInstallPath } from "../distribution.ts";
+import { type DoctorFinding, formatNounCount } from "./finding.ts";
+import { buildGrants } from "./grants.ts";
 import { type NeededValues, isShardName } from "./helm-values.ts";
-import type { Remedies } from "./remedies.ts";
-import { type Survey, fullNameOf } from "./survey.ts";
+import type { RemedyBuilder } from "./remedies.ts";
+import { type FleetSurvey, getGitRepoFullName } from "./survey.ts";
 
-interface Sources {
-  readonly survey: Survey;
-  readonly remedies: Remedies;
+interface CheckContext {
+  readonly survey: FleetSurvey;
+  readonly remedies: RemedyBuilder;
   readonly install: Install | null;
   readonly helmValues: readonly NeededValues[];
 }
 
 /** The GitRepos that nothing reports, in one finding for each reason. A history alone tells nobody. */
-export function unreportedFindings(sources: Sources): readonly Finding[] {
-  const { survey, remedies, install } = sources;
+export function checkUnreportedGitRepos(context: CheckContext): readonly DoctorFinding[] {
+  const { survey, remedies, install } = context;
   const { state } = survey;
-  if (state.notifications.known.size === 0) return [noNotification(sources)];
+  if (state.notifications.known.size === 0) return [reportNoNotifications(context)];
   const gitRepos = survey.gitRepos.map((it) => it.view.gitRepo);
   const shards = install && new Set(install.shards.map((it) => it.shard));
   const { noShard, noGrant, annotated, unselected } = Object.groupBy(gitRepos, (it) =>
-    shards?.has(it.shard) === false ? "noShard" : reasonOf(state, it),
+    shards?.has(it.shard) === false ? "noShard" : classifyGitRepo(state, it),
   );
   const [first] = unselected ?? [];
   return [
-    ...(install && noShard ? [withoutShard(noShard, { install, remedies })] : []),
-    ...(install && noGrant ? [withoutGrant(noGrant, { ...sources, install })] : []),
-    ...(annotated ? [mutedByAnnotation(annotated, remedies)] : []),
+    ...(install && noShard ? [reportMissingShard(noShard, { install, remedies })] : []),
+    ...(install && noGrant ? [reportMissingGrant(noGrant, { ...context, install })] : []),
+    ...(annotated ? [reportMutedByAnnotation(annotated, remedies)] : []),
     ...(unselected && first
       ? [
-          unreported(`${listed(unselected)}. No Notification has an active destination that applies. For details, run:`, [
-            remedies.signalman(["explain", fullNameOf(first), { "--notifications": true }]),
-          ]),
+          createUnreportedFinding(
+            `${describeUnreported(unselected)}. No Notification has an active destination that applies. For details, run:`,
+            [remedies.signalman(["explain", getGitRepoFullName(first), { "--notifications": true }])],
+          ),
         ]
       : []),
   ];
 }
 
-function reasonOf({ notifications }: CoreState, gitRepo: GitRepoRecord): "reported" | "noGrant" | "annotated" | "unselected" {
-  const { rules, problems } = notifications.resolution.rulesOf(gitRepo);
+function classifyGitRepo(
+  { notifications }: CoreState,
+  gitRepo: GitRepoRecord,
+): "reported" | "noGrant" | "annotated" | "unselected" {
+  const { rules, problems } = notifications.resolution.getRules(gitRepo);
   if (problems.some((it) => it.problem.code === "RepositoryNotAllowed") && !gitRepo.suspended) return "noGrant";
-  const telling = rules.filter((it) => !isHistory(it) && !it.suspended);
-  if (telling.some((it) => !isMutedFor(it, gitRepo))) return "reported";
-  return telling.length > 0 ? "annotated" : "unselected";
+  const notifying = rules.filter((it) => !isHistoryRule(it) && !it.suspended);
+  if (notifying.some((it) => !isMutedFor(it, gitRepo))) return "reported";
+  return notifying.length > 0 ? "annotated" : "unselected";
 }
 
-function listed(gitRepos: readonly GitRepoRecord[]): string {
-  return `No notifications are sent for ${listNames(gitRepos.map(fullNameOf), 0)}`;
+function describeUnreported(gitRepos: readonly GitRepoRecord[]): string {
+  return `No notifications are sent for ${formatNameList(gitRepos.map(getGitRepoFullName), 0)}`;
 }
 
-function unreported(message: string, commands: Finding["commands"]): Finding {
+function createUnreportedFinding(message: string, commands: DoctorFinding["commands"]): DoctorFinding {
   return { severity: "warning", code: "Unreported", message, commands };
 }
 
-function noNotification({ install, remedies, helmValues }: Sources): Finding {
+function reportNoNotifications({ install, remedies, helmValues }: CheckContext): DoctorFinding {
   const message = "There are no Notifications, so nothing is reported. Create one for statuses and comments.";
   // No Notification can depend on the chart's old defaults, so this is the time to leave them.
   const secrets = helmValues.find((it) => "secrets.namespaces" in it.values);
   const recommended = install?.settings.requireSecretLabel ? {} : { recommended: "byApp", ...secrets?.values };
-  const manifest = pathOf("overlays/recommended/cluster-notification.yaml");
+  const manifest = resolveInstallPath("overlays/recommended/cluster-notification.yaml");
   const remedy =
     install !== null && install.release !== ""
       ? remedies.upgrade(install, { message, values: { ...recommended, "clusterNotification.enabled": true } })
@@ -75,51 +79,54 @@ function noNotification({ install, remedies, helmValues }: Sources): Finding {
   return { severity: "error", code: "Unreported", ...remedy };
 }
 
-function withoutShard(
+function reportMissingShard(
   gitRepos: readonly GitRepoRecord[],
-  { install, remedies }: { install: Install; remedies: Remedies },
-): Finding {
-  const lacked = [...new Set(gitRepos.map((it) => it.shard))].sort();
-  const shards = [...install.shards.map((it) => it.shard), ...lacked].filter(isShardName).sort();
-  const found = `${listed(gitRepos)}: Signalman has no Deployment for the shard ${listNames(
-    lacked.map((it) => `"${it}"`),
+  { install, remedies }: { install: Install; remedies: RemedyBuilder },
+): DoctorFinding {
+  const missing = [...new Set(gitRepos.map((it) => it.shard))].sort();
+  const shards = [...install.shards.map((it) => it.shard), ...missing].filter(isShardName).sort();
+  const problem = `${describeUnreported(gitRepos)}: Signalman has no Deployment for the shard ${formatNameList(
+    missing.map((it) => `"${it}"`),
     0,
   )}.`;
-  const error = (message: string): Finding => ({ severity: "error", code: "NoShard", message, commands: [] });
-  if (install.release === "") return error(`${found} Add one with SIGNALMAN_SHARD_ID.`);
-  const limit = lacked.every(isShardName) ? "" : ' The chart accepts only names of up to 40 lowercase letters, digits and "-".';
-  if (!lacked.some(isShardName)) return error(found + limit);
-  return { ...error(found), ...remedies.upgrade(install, { message: `${found}${limit} Add the shard.`, values: { shards } }) };
+  const error = (message: string): DoctorFinding => ({ severity: "error", code: "NoShard", message, commands: [] });
+  if (install.release === "") return error(`${problem} Add one with SIGNALMAN_SHARD_ID.`);
+  const limit = missing.every(isShardName) ? "" : ' The chart accepts only names of up to 40 lowercase letters, digits and "-".';
+  if (!missing.some(isShardName)) return error(problem + limit);
+  return {
+    ...error(problem),
+    ...remedies.upgrade(install, { message: `${problem}${limit} Add the shard.`, values: { shards } }),
+  };
 }
 
-function withoutGrant(
+function reportMissingGrant(
   gitRepos: readonly GitRepoRecord[],
-  { install, remedies, survey }: Sources & { install: Install },
-): Finding {
-  const grants = [...new Set([...install.settings.repositoryPolicy, ...grantsFor(gitRepos)].map(grantText))];
-  const refused = gitRepos.flatMap((it) => survey.state.notifications.resolution.rulesOf(it).problems);
+  { install, remedies, survey }: CheckContext & { install: Install },
+): DoctorFinding {
+  const grants = [...new Set([...install.settings.repositoryPolicy, ...buildGrants(gitRepos)].map(formatGrant))];
+  const problems = gitRepos.flatMap((it) => survey.state.notifications.resolution.getRules(it).problems);
   const message =
-    `${counted(gitRepos.length, "GitRepo")} cannot write to the repository without a grant: ${listNames(gitRepos.map(fullNameOf), 0)}. ` +
+    `${formatNounCount(gitRepos.length, "GitRepo")} cannot write to the repository without a grant: ${formatNameList(gitRepos.map(getGitRepoFullName), 0)}. ` +
     "Verify that each repository belongs to that namespace, then add the grants.";
   return {
     severity: "error",
     code: "RepositoryNotAllowed",
-    ...remedies.setting(install, {
+    ...remedies.setVariable(install, {
       message,
       values: { repositoryPolicy: grants },
       variable: `REPOSITORY_POLICY=${grants.join()}`,
     }),
-    explains: refused.map((it) => keyOf(it.notification)),
+    explains: problems.map((it) => getNotificationKey(it.notification)),
   };
 }
 
-function mutedByAnnotation(gitRepos: readonly GitRepoRecord[], remedies: Remedies): Finding {
-  const commands = [...Map.groupBy(gitRepos, (it) => it.namespace)].map(([namespace, own]) => {
-    const objects = own.map(({ name }) => `${sourceKindOf(name).toLowerCase()}/${objectNameOf(name)}`);
+function reportMutedByAnnotation(gitRepos: readonly GitRepoRecord[], remedies: RemedyBuilder): DoctorFinding {
+  const commands = [...Map.groupBy(gitRepos, (it) => it.namespace)].map(([namespace, group]) => {
+    const objects = group.map(({ name }) => `${getSourceKind(name).toLowerCase()}/${getObjectName(name)}`);
     return remedies.kubectl("annotate", ...objects, { "--namespace": namespace }, "signalman.dev/suspend-");
   });
-  return unreported(
-    `${listed(gitRepos)}, because of the annotation signalman.dev/suspend. To resume notifications, run:`,
+  return createUnreportedFinding(
+    `${describeUnreported(gitRepos)}, because of the annotation signalman.dev/suspend. To resume notifications, run:`,
     commands,
   );
 }

@@ -1,88 +1,94 @@
-import { appOfBundle } from "../../core/app/apps-on.ts";
-import type { StageClue } from "../../core/app/cluster-stage.ts";
+import { getBundleApp } from "../../core/app/app-resolver.ts";
+import type { StageHint } from "../../core/app/cluster-stage.ts";
 import { isProductionWithoutName } from "../../core/app/stage.ts";
 import type { ClusterRecord } from "../../core/fleet/record.ts";
-import { byStageOrder } from "../../core/fleet/stage-words.ts";
-import { listNames } from "../../core/message/sentences/names.ts";
+import { compareStageNames } from "../../core/fleet/stage-names.ts";
+import { formatNameList } from "../../core/message/sentences/names.ts";
 import type { CoreState } from "../../core/state/core-state.ts";
-import { type Finding, counted } from "./finding.ts";
-import type { Remedies } from "./remedies.ts";
-import type { JudgedGitRepo, Placed, Survey } from "./survey.ts";
-import { stageOfCluster } from "../../core/reports/events/cluster-apps.ts";
+import { type DoctorFinding, formatNounCount } from "./finding.ts";
+import type { RemedyBuilder } from "./remedies.ts";
+import type { SurveyedGitRepo, StagedDeployment, FleetSurvey } from "./survey.ts";
+import { getClusterStage } from "../../core/reports/events/cluster-apps.ts";
 
-export interface StageAndWhy {
+export interface ExplainedStage {
   /** "" if nothing names it. */
   readonly stage: string;
   readonly isProduction: boolean;
   readonly why: string;
 }
 
-export interface Workspace {
+export interface WorkspaceSummary {
   readonly namespace: string;
   /** `name` is the object's, and `displayName` is what Rancher and Signalman's messages call it. */
-  readonly clusters: readonly (StageAndWhy & Pick<ClusterRecord, "name" | "displayName">)[];
+  readonly clusters: readonly (ExplainedStage & Pick<ClusterRecord, "name" | "displayName">)[];
   /** The apps that have another stage than their cluster. */
-  readonly appsApart: readonly (StageAndWhy & { readonly app: string })[];
+  readonly appsApart: readonly (ExplainedStage & { readonly app: string })[];
   readonly gitRepos: readonly string[];
   readonly apps: readonly string[];
 }
 
 /** Each shown namespace that has a cluster or a GitRepo. */
-export function workspacesOf({ state, gitRepos, isShown }: Survey): readonly Workspace[] {
-  const clustersIn = Map.groupBy(state.inventory.clusters(), (it) => it.namespace);
-  const gitReposIn = Map.groupBy(gitRepos, (it) => it.view.gitRepo.namespace);
-  const namespaces = [...new Set([...clustersIn.keys(), ...gitReposIn.keys()])].filter(isShown).sort();
+export function summarizeWorkspaces({ state, gitRepos, isShown }: FleetSurvey): readonly WorkspaceSummary[] {
+  const clustersByNamespace = Map.groupBy(state.inventory.clusters(), (it) => it.namespace);
+  const gitReposByNamespace = Map.groupBy(gitRepos, (it) => it.view.gitRepo.namespace);
+  const namespaces = [...new Set([...clustersByNamespace.keys(), ...gitReposByNamespace.keys()])].filter(isShown).sort();
   return namespaces.map((namespace) => {
-    const own = gitReposIn.get(namespace) ?? [];
-    const clusters = (clustersIn.get(namespace) ?? []).map((it) => ({
+    const workspaceGitRepos = gitReposByNamespace.get(namespace) ?? [];
+    const clusters = (clustersByNamespace.get(namespace) ?? []).map((it) => ({
       name: it.name,
       displayName: it.displayName,
-      ...stageAndWhy(state, it),
+      ...explainClusterStage(state, it),
     }));
-    const apart = new Map(own.flatMap((it) => appsApartIn(state, it)).map((it) => [JSON.stringify(it), it]));
+    const exceptions = new Map(
+      workspaceGitRepos.flatMap((it) => listAppsWithOwnStage(state, it)).map((it) => [JSON.stringify(it), it]),
+    );
     return {
       namespace,
       clusters: clusters.sort(
-        (one, other) => byStageOrder(one.stage, other.stage) || (one.displayName < other.displayName ? -1 : 1),
+        (one, other) => compareStageNames(one.stage, other.stage) || (one.displayName < other.displayName ? -1 : 1),
       ),
-      appsApart: [...apart.values()].sort((one, other) => byStageOrder(one.stage, other.stage)),
-      gitRepos: own.map((it) => it.view.gitRepo.name),
-      apps: [...new Set(own.flatMap(appNamesOf))].sort(),
+      appsApart: [...exceptions.values()].sort((one, other) => compareStageNames(one.stage, other.stage)),
+      gitRepos: workspaceGitRepos.map((it) => it.view.gitRepo.name),
+      apps: [...new Set(workspaceGitRepos.flatMap(listAppNames))].sort(),
     };
   });
 }
 
-function appNamesOf({ view: { gitRepo, bundles }, apps }: JudgedGitRepo): readonly string[] {
-  return bundles.size === 0 ? [apps.whole.name] : [...bundles.values()].map((it) => appOfBundle(gitRepo, it.name).name);
+function listAppNames({ view: { gitRepo, bundles }, apps }: SurveyedGitRepo): readonly string[] {
+  return bundles.size === 0 ? [apps.whole.name] : [...bundles.values()].map((it) => getBundleApp(gitRepo, it.name).name);
 }
 
-function stagesIn({ stagings, notifications }: CoreState, namespace: string) {
-  return stagings.clustersBy(notifications.resolution.stageSourcesOf(namespace));
+function getClusterStages({ stageResolvers, notifications }: CoreState, namespace: string) {
+  return stageResolvers.getClusterStages(notifications.resolution.getStageSources(namespace));
 }
 
-function stageAndWhy(state: CoreState, cluster: ClusterRecord): StageAndWhy {
-  const stages = stagesIn(state, cluster.namespace);
-  const own = stages.of(cluster);
-  const { name: stage, isProduction } = stageOfCluster(state, cluster);
-  const clue = stages.clueOf(cluster);
-  if (clue === null) return { stage, isProduction, why: "no stage is set" };
-  return { stage, isProduction, why: own.isProduction === undefined ? `${clueText(clue)} is not a known stage` : clueText(clue) };
+function explainClusterStage(state: CoreState, cluster: ClusterRecord): ExplainedStage {
+  const stages = getClusterStages(state, cluster.namespace);
+  const explicit = stages.getForCluster(cluster);
+  const { name: stage, isProduction } = getClusterStage(state, cluster);
+  const evidence = stages.getDecidingHint(cluster);
+  if (evidence === null) return { stage, isProduction, why: "no stage is set" };
+  return {
+    stage,
+    isProduction,
+    why: explicit.isProduction === undefined ? `${describeEvidence(evidence)} is not a known stage` : describeEvidence(evidence),
+  };
 }
 
-function clueText(clue: StageClue): string {
-  if (clue.kind === "label") return `label ${clue.key}=${clue.text}`;
-  return clue.kind === "target" ? `target ${clue.text}` : "cluster name";
+function describeEvidence(evidence: StageHint): string {
+  if (evidence.kind === "label") return `label ${evidence.key}=${evidence.text}`;
+  return evidence.kind === "target" ? `target ${evidence.text}` : "cluster name";
 }
 
-function appsApartIn(state: CoreState, { view, placed }: JudgedGitRepo): Workspace["appsApart"] {
-  return placed.flatMap(({ deployment, target, stage }) => {
-    const cluster = view.clusterOf(deployment);
+function listAppsWithOwnStage(state: CoreState, { view, deployments }: SurveyedGitRepo): WorkspaceSummary["appsApart"] {
+  return deployments.flatMap(({ deployment, target, stage }) => {
+    const cluster = view.getCluster(deployment);
     if (cluster === null) return [];
-    const usual = stageOfCluster(state, cluster);
-    if (usual.name === stage.name && usual.isProduction === stage.isProduction) return [];
-    const app = appOfBundle(view.gitRepo, deployment.bundleName);
-    const ofOthers = stage.name === target ? `target ${target}` : "the targets of its GitRepo or fleet.yaml";
-    const why = stage.name === app.stage ? "the app's name, folder or label" : ofOthers;
+    const clusterStage = getClusterStage(state, cluster);
+    if (clusterStage.name === stage.name && clusterStage.isProduction === stage.isProduction) return [];
+    const app = getBundleApp(view.gitRepo, deployment.bundleName);
+    const targetReason = stage.name === target ? `target ${target}` : "the targets of its GitRepo or fleet.yaml";
+    const why = stage.name === app.stage ? "the app's name, folder or label" : targetReason;
     return { app: app.name, stage: stage.name, isProduction: stage.isProduction, why };
   });
 }
@@ -91,22 +97,27 @@ function appsApartIn(state: CoreState, { view, placed }: JudgedGitRepo): Workspa
 const labelledAtOnceMax = 10;
 
 /** One warning for each workspace with clusters whose apps page only because nothing says that they are not production. */
-export function productionByDefault({ state, gitRepos, isShown }: Survey, remedies: Remedies): readonly Finding[] {
-  const isByDefault = ({ stage }: Placed) => isProductionWithoutName(stage);
+export function checkProductionByDefault(
+  { state, gitRepos, isShown }: FleetSurvey,
+  remedies: RemedyBuilder,
+): readonly DoctorFinding[] {
+  const isByDefault = ({ stage }: StagedDeployment) => isProductionWithoutName(stage);
   const clusters = new Set(
-    gitRepos.flatMap(({ view, placed }) => placed.filter(isByDefault).flatMap((it) => view.clusterOf(it.deployment) ?? [])),
+    gitRepos.flatMap(({ view, deployments }) =>
+      deployments.filter(isByDefault).flatMap((it) => view.getCluster(it.deployment) ?? []),
+    ),
   );
-  const unsure = [...clusters].filter(
-    (it) => isShown(it.namespace) && stagesIn(state, it.namespace).of(it).isProduction === undefined,
+  const unlabelled = [...clusters].filter(
+    (it) => isShown(it.namespace) && getClusterStages(state, it.namespace).getForCluster(it).isProduction === undefined,
   );
-  const sorted = unsure.sort((one, other) => (one.displayName < other.displayName ? -1 : 1));
-  return [...Map.groupBy(sorted, (it) => it.namespace)].map(([namespace, own]): Finding => {
-    const first = own.slice(0, labelledAtOnceMax);
+  const sorted = unlabelled.sort((one, other) => (one.displayName < other.displayName ? -1 : 1));
+  return [...Map.groupBy(sorted, (it) => it.namespace)].map(([namespace, group]): DoctorFinding => {
+    const first = group.slice(0, labelledAtOnceMax);
     const label = ["label", "clusters.fleet.cattle.io", ...first.map((it) => it.name), { "--namespace": namespace }];
-    const which = own.length > first.length ? `the first ${first.length}` : own.length === 1 ? "it" : "them";
-    const names = own.map((it) => it.displayName);
+    const which = group.length > first.length ? `the first ${first.length}` : group.length === 1 ? "it" : "them";
+    const names = group.map((it) => it.displayName);
     const message =
-      `No known stage is set for ${counted(own.length, "cluster")} in ${namespace}: ${listNames(names, 0)}. ` +
+      `No known stage is set for ${formatNounCount(group.length, "cluster")} in ${namespace}: ${formatNameList(names, 0)}. ` +
       `Such clusters are considered production, so their failures can page. Label ${which}, replacing prod with dev or staging where appropriate:`;
     return {
       severity: "warning",

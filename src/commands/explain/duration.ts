@@ -1,5 +1,5 @@
 /** "3 s", "12 min", "5 h", "3 d": the largest unit that fits at least twice. */
-export function duration(ms: number): string {
+export function formatRoughDuration(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1_000));
   if (seconds < 120) return `${seconds} s`;
   if (seconds < 7_200) return `${Math.round(seconds / 60)} min`;

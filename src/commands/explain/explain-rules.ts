@@ -1,24 +1,24 @@
-import { sourceKindOf } from "../../core/fleet/helm-op.ts";
-import { project } from "../../core/fleet/project.ts";
+import { getSourceKind } from "../../core/fleet/helm-op.ts";
+import { projectObject } from "../../core/fleet/project.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import { compileMatcher } from "../../core/notification/resolving/match.ts";
 import type { Notification, NotificationProblem } from "../../core/notification/schema/notification.ts";
-import { type Candidates, type InEffect, splitByValidity } from "../../core/notification/resolving/spec-in-effect.ts";
+import { type SpecCandidates, type EffectiveSpec, splitByValidity } from "../../core/notification/resolving/spec-in-effect.ts";
 import {
-  knownPolicy,
+  createCommandPolicy,
   needsGrant,
   type RepositoryGrant,
-  repositoryPolicy,
+  createRepositoryPolicy,
 } from "../../core/notification/resolving/repository-policy.ts";
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
-import { type NotificationIdentity, type Problem, notificationsOf } from "../../core/notification/rule.ts";
+import { type NotificationIdentity, type Problem, listRuleNotifications } from "../../core/notification/rule.ts";
 import { traceRule } from "../../core/notification/resolving/trace-rule.ts";
-import { doubtsWithoutGrant } from "../check/doubts-without-grant.ts";
+import { findGrantWarnings } from "../check/grant-warnings.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { listEach } from "../../kubernetes/list-each.ts";
 import { fleetKinds } from "../../kubernetes/watch-fleet.ts";
 import { type GitRepoName, MissingGitRepoError } from "../missing-git-repo-error.ts";
-import { writtenNotifications } from "../written-notifications.ts";
+import { readNotificationSpecs } from "../notification-specs.ts";
 import type { StageSources } from "../../core/notification/resolving/stages.ts";
 import { isSameValue } from "../../core/fleet/same-record.ts";
 import type { ExplainedRule } from "./rule-origins.ts";
@@ -43,66 +43,72 @@ interface Fallback {
   readonly problems: readonly Problem[];
 }
 
-interface Asked extends GitRepoName {
+interface RulesRequest extends GitRepoName {
   /** The `--repository-policy` of `run`; empty if it is not known. */
   readonly grants: readonly RepositoryGrant[];
 }
 
 /** Reads the GitRepo and the Notifications that may select it. Throws KubernetesError or MissingGitRepoError. */
-export async function explainRules(client: KubernetesClient, asked: Asked, signal: AbortSignal): Promise<ExplainedRules> {
-  const { namespace, name } = asked;
+export async function explainRules(
+  client: KubernetesClient,
+  request: RulesRequest,
+  signal: AbortSignal,
+): Promise<ExplainedRules> {
+  const { namespace, name } = request;
   const gitRepos: GitRepoRecord[] = [];
-  const kind = sourceKindOf(name);
+  const kind = getSourceKind(name);
   const onGitRepo = (object: unknown) => {
-    const record = project(object, { kind });
+    const record = projectObject(object, { kind });
     if (record?.kind === "GitRepo") gitRepos.push(record);
   };
-  const [, written] = await Promise.all([
+  const [, candidates] = await Promise.all([
     listEach(client, { resource: fleetKinds[kind].resource, namespace, onItem: onGitRepo }, signal),
-    writtenNotifications(client, namespace, signal),
+    readNotificationSpecs(client, namespace, signal),
   ]);
   const gitRepo = gitRepos.find((it) => it.name === name);
   if (gitRepo === undefined) throw new MissingGitRepoError({ namespace, name }, gitRepos);
-  return resolved(gitRepo, { written, grants: asked.grants });
+  return resolveForGitRepo(gitRepo, { candidates, grants: request.grants });
 }
 
-function resolved(
+function resolveForGitRepo(
   gitRepo: GitRepoRecord,
-  { written, grants }: { written: readonly (Candidates & InEffect)[]; grants: readonly RepositoryGrant[] },
+  { candidates, grants }: { candidates: readonly (SpecCandidates & EffectiveSpec)[]; grants: readonly RepositoryGrant[] },
 ): ExplainedRules {
-  const { valid, invalid } = splitByValidity(written);
-  const resolution = resolveRules(valid, { policy: knownPolicy(grants) }, invalid);
-  const { rules, problems } = resolution.rulesOf(gitRepo);
+  const { valid, invalid } = splitByValidity(candidates);
+  const resolution = resolveRules(valid, { policy: createCommandPolicy(grants) }, invalid);
+  const { rules, problems } = resolution.getRules(gitRepo);
   // Other namespaces are not read here, so it is not known which of them are in use.
-  const atWorst = resolveRules(valid, { policy: knownPolicy(grants), isWorkspace: () => true }, invalid).rulesOf(gitRepo);
-  const doubts = atWorst.problems
+  const atWorst = resolveRules(valid, { policy: createCommandPolicy(grants), isWorkspace: () => true }, invalid).getRules(
+    gitRepo,
+  );
+  const warnings = atWorst.problems
     .filter(
       ({ problem }) => problem.code === "ContextNotAllowed" && !problems.some((it) => it.problem.message === problem.message),
     )
     .map(({ problem }) => `If that namespace is in use: ${problem.message}`);
-  const ungranted = grants.length === 0 ? doubtsWithoutGrant(valid) : [];
+  const ungranted = grants.length === 0 ? findGrantWarnings(valid) : [];
   const isSelecting = (it: Notification) => compileMatcher(it)(gitRepo);
-  const lacksGrant = grants.length === 0 && !repositoryPolicy([])(gitRepo) && rules.some(needsGrant);
-  const grantRemark = `Statuses, comments and deployments for namespace ${gitRepo.namespace} are only sent if "signalman run" has a --repository-policy for it. Pass the same flag to explain to check this.`;
+  const isGrantMissing = grants.length === 0 && !createRepositoryPolicy([])(gitRepo) && rules.some(needsGrant);
+  const grantNote = `Statuses, comments and deployments for namespace ${gitRepo.namespace} are only sent if "signalman run" has a --repository-policy for it. Pass the same flag to explain to check this.`;
   return {
     gitRepo,
     rules: rules.map((rule) => {
       const traced = traceRule(rule, valid);
       const muting = invalid
         .map(({ kind, namespace, name }) => ({ notification: { kind, namespace, name }, path: [] }))
-        .filter(({ notification }) => rule.suspended && notificationsOf(rule).some((it) => isSameValue(it, notification)));
+        .filter(({ notification }) => rule.suspended && listRuleNotifications(rule).some((it) => isSameValue(it, notification)));
       return { rule, traced: { ...traced, suspendedBy: [...traced.suspendedBy, ...muting] } };
     }),
     problems: [
-      ...written.flatMap((it) => it.problems.map((problem) => ({ notification: it.identity, problem }))),
+      ...candidates.flatMap((it) => it.problems.map((problem) => ({ notification: it.identity, problem }))),
       ...resolution.problems,
       ...problems.filter((it) => !it.isWarning),
     ],
-    fallbacks: written.flatMap(({ identity: notification, lastValid, problems }) =>
+    fallbacks: candidates.flatMap(({ identity: notification, lastValid, problems }) =>
       lastValid === null || problems.length === 0 ? [] : { notification, generation: lastValid.generation, problems },
     ),
-    stageSources: resolution.stageSourcesOf(gitRepo),
+    stageSources: resolution.getStageSources(gitRepo),
     notSelecting: valid.filter((it) => !isSelecting(it)).map((it) => it.identity),
-    remarks: [...(lacksGrant ? [grantRemark] : []), ...doubts, ...ungranted.map((it) => it.problem.message)],
+    remarks: [...(isGrantMissing ? [grantNote] : []), ...warnings, ...ungranted.map((it) => it.problem.message)],
   };
 }

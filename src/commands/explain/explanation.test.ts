@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { sampleRollout } from "../../../test/support/samples/rollout.ts";
-import { project } from "../../core/fleet/project.ts";
+import { projectObject } from "../../core/fleet/project.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import type { ReasonCode } from "../../core/verdict/reasons/reason-codes.ts";
 import type { Reason } from "../../core/verdict/rollout.ts";
-import { explanation } from "./explanation.ts";
+import { formatExplanation } from "./explanation.ts";
 
 const commit = "4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f";
 const reason = (code: ReasonCode): Reason => ({ code, bundle: "", cluster: "", message: "", sinceMs: 0 });
@@ -12,7 +12,8 @@ const waiting = (...codes: readonly ReasonCode[]) => sampleRollout(commit, "depl
 
 describe("the hint about missing history", () => {
   test("appears if only history is missing and run stored none", () => {
-    expect(explanation(waiting("JobNotSeen"), { now: 60_000, isRemembered: false, hasRun: false })).toMatchInlineSnapshot(`
+    expect(formatExplanation(waiting("JobNotSeen"), { now: 60_000, hasStoredMemory: false, hasRun: false }))
+      .toMatchInlineSnapshot(`
       "fleet-default/shop  4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f
         deploying; 1 of 3 clusters ready, 2 updating; rollout started 60 s ago
         waiting for:
@@ -26,16 +27,16 @@ describe("the hint about missing history", () => {
     ["run has followed it", waiting("JobNotSeen"), true],
     ["something else is missing as well", waiting("JobNotSeen", "WaitApplied"), false],
     ["it is deployed", sampleRollout(commit, "ready"), false],
-  ])("not where %s", (_, rollout, isRemembered) => {
-    expect(explanation(rollout, { now: 60_000, isRemembered, hasRun: false })).not.toContain("no stored state");
+  ])("not where %s", (_, rollout, hasStoredMemory) => {
+    expect(formatExplanation(rollout, { now: 60_000, hasStoredMemory, hasRun: false })).not.toContain("no stored state");
   });
 });
 
 test("a HelmOp without a version says what it lacks, in words of charts", () => {
   const helmOp = { kind: "HelmOp", metadata: { uid: "u", namespace: "fleet-default", name: "shop" }, spec: { helm: {} } };
-  const gitRepo = project(helmOp) as GitRepoRecord;
+  const gitRepo = projectObject(helmOp) as GitRepoRecord;
   const rollout = sampleRollout("", "deploying", { gitRepo, waitingFor: [reason("JobNotSeen")] });
-  expect(explanation(rollout, { now: 60_000, isRemembered: true, hasRun: false })).toMatchInlineSnapshot(`
+  expect(formatExplanation(rollout, { now: 60_000, hasStoredMemory: true, hasRun: false })).toMatchInlineSnapshot(`
     "fleet-default/helmop/shop  (no version yet)
       Fleet cannot read the repository to detect new versions: Fleet found no version of the chart. Set spec.helm.version, or see the HelmOp's status
       deploying; 1 of 3 clusters ready, 2 updating; rollout started 60 s ago
@@ -48,7 +49,7 @@ test("a HelmOp without a version says what it lacks, in words of charts", () => 
 describe("what a person reads", () => {
   const hourMs = 3_600_000;
   const say = (changes: Parameters<typeof sampleRollout>[2], phase: "deploying" | "failed" = "deploying", hasRun = false) =>
-    explanation(sampleRollout(commit, phase, changes), { now: hourMs, isRemembered: true, hasRun });
+    formatExplanation(sampleRollout(commit, phase, changes), { now: hourMs, hasStoredMemory: true, hasRun });
   const on = (code: ReasonCode, changes: Partial<Reason> = {}): Reason => ({
     ...reason(code),
     bundle: "shop-web",
@@ -90,6 +91,6 @@ describe("what a person reads", () => {
 
 test("a Modified bundle gets lines that can be pasted, and a word on when they suit", () => {
   const remedies = [{ bundle: "shop-web", yaml: "diff:\n  comparePatches: []" }];
-  const text = explanation({ ...waiting("Modified"), remedies }, { now: 0, isRemembered: true, hasRun: true });
+  const text = formatExplanation({ ...waiting("Modified"), remedies }, { now: 0, hasStoredMemory: true, hasRun: true });
   expect(text).toMatch(/managed by a controller.*edited them manually.*fleet.yaml of shop-web:\n\ndiff:\n {2}comparePatches/s);
 });

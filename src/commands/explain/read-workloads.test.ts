@@ -7,7 +7,7 @@ import { type DownstreamApi, downstreamToken, startDownstreamApi } from "../../.
 import { workload } from "../../../simulator/world/fleet-tree-of-files.ts";
 import { runCommand } from "../../../test/repository/docs/run-command.ts";
 import { rancherIdLabel } from "../../core/workloads/access.ts";
-import { explain } from "../explain.ts";
+import { explainCommand } from "../explain.ts";
 
 let world: DemoWorld;
 let downstream: DownstreamApi;
@@ -30,7 +30,7 @@ const workspace = "--workload-workspace=fleet-default";
 const cause = "web: image shop:2.4.l cannot be pulled: not found";
 
 async function explained(...flags: readonly string[]): Promise<string> {
-  const { stdout, stderr } = await runCommand(explain, [
+  const { stdout, stderr } = await runCommand(explainCommand, [
     `--kubeconfig=${join(folder, "management")}`,
     "fleet-default/shop",
     ...flags,

@@ -1,6 +1,6 @@
-import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
+import { formatNotificationName } from "../../core/notification/resolving/context-conflicts.ts";
 import type { TracedField, TracedRule } from "../../core/notification/resolving/trace-rule.ts";
-import { type Origin, type Rule, authorOf, notificationsOf } from "../../core/notification/rule.ts";
+import { type FieldOrigin, type Rule, getRuleAuthor, listRuleNotifications } from "../../core/notification/rule.ts";
 import { formatPath } from "../../core/notification/schema/problem.ts";
 
 // Where each field of a rule comes from, for `explain`, `render` and `check`. Only `explain` adds the values: the other two run in
@@ -12,60 +12,62 @@ export interface ExplainedRule {
 }
 
 /** True if the destination is not written in one place. */
-export function isMerged({ rule, traced: { fields } }: ExplainedRule): boolean {
+export function isMergedRule({ rule, traced: { fields } }: ExplainedRule): boolean {
   return rule.levels !== undefined || fields.some(({ from }) => from?.path[1] === "targets" && from.path[3] === "destinations");
 }
 
 /** Names a rule by its Notification, destination and target. An override is named too, if it has a name of its own. */
-export function ruleTitle(rule: Rule, afterDestination = ""): string {
+export function formatRuleTitle(rule: Rule, afterDestination = ""): string {
   const { destination, target } = rule;
-  const author = authorOf(rule);
-  const lowest = notificationsOf(rule).at(-1) ?? author;
+  const author = getRuleAuthor(rule);
+  const lowest = listRuleNotifications(rule).at(-1) ?? author;
   return [
-    nameOf(author),
+    formatNotificationName(author),
     `destination "${destination}"${afterDestination}`,
     ...(target === "" ? [] : [`target "${target}"`]),
-    ...(lowest.name === author.name ? [] : [`overridden by ${nameOf(lowest)}`]),
+    ...(lowest.name === author.name ? [] : [`overridden by ${formatNotificationName(lowest)}`]),
   ].join(", ");
 }
 
 /** A line for each written field, in columns. `between` gives the columns between a field and its origin. */
-export function originLines(
+export function formatOriginLines(
   { fields, suspendedBy }: TracedRule,
   between: (field: TracedField) => string[] = () => [],
 ): readonly string[] {
-  const rows = fields.flatMap((it) => (it.from === null ? [] : [[formatPath(it.field), ...between(it), shownOrigin(it.from)]]));
+  const rows = fields.flatMap((it) => (it.from === null ? [] : [[formatPath(it.field), ...between(it), formatOrigin(it.from)]]));
   const widthOf = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
   const lines = rows.map((row) => row.map((text, column) => text.padEnd(widthOf(column))).join("  "));
-  return [...suspendedBy.map((it) => `muted by ${shownOrigin(it)}`), ...lines.map((it) => it.trimEnd())];
+  return [...suspendedBy.map((it) => `muted by ${formatOrigin(it)}`), ...lines.map((it) => it.trimEnd())];
 }
 
-export function notInheritedLines({ notInherited }: TracedRule): readonly string[] {
-  const lost = Map.groupBy(notInherited, (it) => nameOf(it.from.notification));
-  return [...lost].map(([owner, its]) => `not inherited from ${owner}: ${its.map((it) => formatPath(it.field)).join(", ")}`);
+export function formatNotInherited({ notInherited }: TracedRule): readonly string[] {
+  const lost = Map.groupBy(notInherited, (it) => formatNotificationName(it.from.notification));
+  return [...lost].map(
+    ([owner, fields]) => `not inherited from ${owner}: ${fields.map((it) => formatPath(it.field)).join(", ")}`,
+  );
 }
 
 /** Both kinds of lines, each after the prefix. */
-export function originsText(traced: TracedRule, prefix: string): string {
-  return [...originLines(traced), ...notInheritedLines(traced)].map((it) => `${prefix}${it}\n`).join("");
+export function formatOrigins(traced: TracedRule, prefix: string): string {
+  return [...formatOriginLines(traced), ...formatNotInherited(traced)].map((it) => `${prefix}${it}\n`).join("");
 }
 
-function shownOrigin(from: Origin): string {
+function formatOrigin(from: FieldOrigin): string {
   // An empty path means that the Notification mutes the rule because it is invalid.
-  return `${nameOf(from.notification)}${from.path.length === 0 ? ", which is invalid" : `: ${formatPath(from.path)}`}`;
+  return `${formatNotificationName(from.notification)}${from.path.length === 0 ? ", which is invalid" : `: ${formatPath(from.path)}`}`;
 }
 
 /** The rule as JSON. Paths are strings that follow the YAML structure. */
-export function originsJson({ rule, traced }: ExplainedRule, { hasValues = false } = {}) {
-  const origin = (from: Origin | null) => (from === null ? null : { ...from.notification, path: formatPath(from.path) });
+export function toOriginsJson({ rule, traced }: ExplainedRule, { hasValues = false } = {}) {
+  const origin = (from: FieldOrigin | null) => (from === null ? null : { ...from.notification, path: formatPath(from.path) });
   const field = (it: TracedField) => ({
     field: formatPath(it.field),
     ...(hasValues && { value: it.value }),
     from: origin(it.from),
   });
   return {
-    notification: authorOf(rule),
-    ...(rule.levels !== undefined && { levels: notificationsOf(rule) }),
+    notification: getRuleAuthor(rule),
+    ...(rule.levels !== undefined && { levels: listRuleNotifications(rule) }),
     destination: rule.destination,
     type: rule.config.type,
     target: rule.target,

@@ -1,6 +1,6 @@
 import type { StreamState } from "../../core/delivery/stream/stream.ts";
-import { oneLine } from "../../core/text/one-line.ts";
-import { withoutSecrets } from "../../secrets/without-secrets.ts";
+import { toOneLine } from "../../core/text/one-line.ts";
+import { redactSecrets } from "../../secrets/redact-secrets.ts";
 
 export interface StuckReport {
   readonly notification: string;
@@ -12,17 +12,17 @@ export interface StuckReport {
 }
 
 /** The overdue reports about a GitRepo or its group, from the streams that `run` stored: one for each destination and target. */
-export function stuckReports(streams: Iterable<StreamState>, gitRepoUid: string): readonly StuckReport[] {
+export function listStuckReports(streams: Iterable<StreamState>, gitRepoUid: string): readonly StuckReport[] {
   const reports = new Map<string, StuckReport>();
   for (const stream of streams) {
     if (stream.stuck === undefined || (stream.gitRepoUid !== gitRepoUid && !stream.shownBy.uids.includes(gitRepoUid))) continue;
     const { cause, reason, sinceMs } = stream.stuck;
     const { notification, destination, target } = stream.identity;
-    const place = { notification: `${notification.kind} ${notification.name}`, destination, target };
-    reports.set(JSON.stringify(place), {
-      ...place,
+    const identity = { notification: `${notification.kind} ${notification.name}`, destination, target };
+    reports.set(JSON.stringify(identity), {
+      ...identity,
       cause,
-      reason: oneLine(withoutSecrets(reason)),
+      reason: toOneLine(redactSecrets(reason)),
       sinceTime: new Date(sinceMs).toISOString(),
     });
   }
@@ -30,7 +30,7 @@ export function stuckReports(streams: Iterable<StreamState>, gitRepoUid: string)
 }
 
 /** A paragraph for the end of an explanation; "" if no report is stuck. */
-export function stuckText(reports: readonly StuckReport[]): string {
+export function formatStuckReports(reports: readonly StuckReport[]): string {
   const lines = reports.map(({ notification, destination, target, reason, sinceTime }) => {
     const where = target === "" ? "" : ` (${target})`;
     return `  ${notification}, destination ${destination}${where}, since ${sinceTime.slice(0, 16).replace("T", " ")} UTC: ${reason}\n`;

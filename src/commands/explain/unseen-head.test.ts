@@ -10,7 +10,7 @@ import { type KubernetesApi, startKubernetesApi } from "../../../simulator/faces
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../../simulator/world/kubernetes-objects.ts";
 import { runCommand } from "../../../test/repository/docs/run-command.ts";
-import { explain } from "../explain.ts";
+import { explainCommand } from "../explain.ts";
 import { holdDeadlines } from "../../../test/hold-deadlines.ts";
 import type { VirtualClock } from "../../clock/virtual-clock.ts";
 
@@ -44,7 +44,7 @@ function addGitRepo(more: object = {}): void {
 const push = async () => await github.shop.git.commit({ "fleet.yaml": "two" }, { message: "Unseen" });
 const tokenFor = (url: string) => ({ GITHUB_TOKEN: "ada-token", GITHUB_API_URL: url });
 const explained = async (env: Readonly<Record<string, string>> = {}, ...args: readonly string[]) =>
-  await runCommand(explain, ["fleet-default/shop", `--kubeconfig=${join(folder, "kubeconfig")}`, ...args], "", env);
+  await runCommand(explainCommand, ["fleet-default/shop", `--kubeconfig=${join(folder, "kubeconfig")}`, ...args], "", env);
 
 test("explain names a head that Fleet has not seen, and says how Fleet polls", async () => {
   addGitRepo();

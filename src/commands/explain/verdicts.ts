@@ -1,12 +1,12 @@
-import { nameOf } from "../../core/notification/resolving/context-conflicts.ts";
+import { formatNotificationName } from "../../core/notification/resolving/context-conflicts.ts";
 import { timingDefaults } from "../../core/notification/resolving/defaults.ts";
-import { type Rule, authorOf } from "../../core/notification/rule.ts";
-import { judge, type Judgement } from "../../core/verdict/judge.ts";
+import { type Rule, getRuleAuthor } from "../../core/notification/rule.ts";
+import { evaluateRollout, type RolloutEvaluation } from "../../core/verdict/evaluate.ts";
 import type { Rollout } from "../../core/verdict/rollout.ts";
-import { liveJudgement, type Snapshot, storedOutcome } from "../live-rollout.ts";
+import { evaluateLiveRule, type LiveSnapshot, getStoredOutcome } from "../live-rollout.ts";
 
 /** The verdict on the clusters of one target. */
-export interface Verdict extends Pick<Judgement, "rollout" | "judged" | "eachCluster"> {
+export interface LiveVerdict extends Pick<RolloutEvaluation, "rollout" | "evaluated" | "listClusters"> {
   /** The Notifications that judge like this; empty if none selects the GitRepo. */
   readonly notifications: readonly string[];
   /** The commit was deployed there at some time, even if it is unhealthy now; null if `run` has stored nothing about it. */
@@ -14,38 +14,38 @@ export interface Verdict extends Pick<Judgement, "rollout" | "judged" | "eachClu
 }
 
 /** One verdict for each target that has clusters. Notifications with the same targets and settings share their verdicts. */
-export function verdictsOf(rules: readonly Rule[], snapshot: Snapshot): readonly Verdict[] {
+export function computeLiveVerdicts(rules: readonly Rule[], snapshot: LiveSnapshot): readonly LiveVerdict[] {
   const { live, cluster } = snapshot;
-  if (rules.length === 0) return [{ ...byDefaults(snapshot), notifications: [], hasRun: null }];
-  const alike = Map.groupBy(rules, (it) => JSON.stringify([it.targets.key, it.target]));
-  const verdicts = [...alike.values()].map((same): Verdict => {
+  if (rules.length === 0) return [{ ...evaluateWithDefaults(snapshot), notifications: [], hasRun: null }];
+  const byTarget = Map.groupBy(rules, (it) => JSON.stringify([it.targets.key, it.target]));
+  const verdicts = [...byTarget.values()].map((group): LiveVerdict => {
     // A destination that has sent nothing about the commit may have stored nothing about it.
-    const { rollout, judged, eachCluster } = worstOf(same.map((it) => liveJudgement(it, snapshot)));
-    const outcomes = same.flatMap((it) => storedOutcome(it, rollout, cluster) ?? []);
-    const notifications = [...new Set(same.map((it) => nameOf(authorOf(it))))];
-    const hasRun = outcomes.length === 0 ? null : outcomes.some((it) => it === "ran" || it === "ill");
-    return { rollout, judged, eachCluster, notifications, hasRun };
+    const { rollout, evaluated, listClusters } = selectWorstVerdict(group.map((it) => evaluateLiveRule(it, snapshot)));
+    const outcomes = group.flatMap((it) => getStoredOutcome(it, rollout, cluster) ?? []);
+    const notifications = [...new Set(group.map((it) => formatNotificationName(getRuleAuthor(it))))];
+    const hasRun = outcomes.length === 0 ? null : outcomes.some((it) => it === "ran" || it === "degraded");
+    return { rollout, evaluated, listClusters, notifications, hasRun };
   });
-  const occupied = verdicts.filter(({ rollout }) =>
+  const withClusters = verdicts.filter(({ rollout }) =>
     live.view.bundleDeployments.size === 0 ? rollout.target === "" : rollout.clusters.total > 0,
   );
-  return occupied.length > 0 ? occupied : verdicts;
+  return withClusters.length > 0 ? withClusters : verdicts;
 }
 
 /** The GitRepo as a whole: the worst verdict, with the counts of all clusters. */
-export function overall(verdicts: readonly Verdict[], snapshot: Snapshot): Rollout {
-  const worst = worstOf(verdicts).rollout;
-  const { clusters } = byDefaults(snapshot).rollout;
+export function computeOverallRollout(verdicts: readonly LiveVerdict[], snapshot: LiveSnapshot): Rollout {
+  const worst = selectWorstVerdict(verdicts).rollout;
+  const { clusters } = evaluateWithDefaults(snapshot).rollout;
   return worst.clusters.total === clusters.total ? worst : { ...worst, clusters };
 }
 
-const badness = { ready: 0, deploying: 1, failed: 2 } as const;
+const phaseSeverity = { ready: 0, deploying: 1, failed: 2 } as const;
 
-export function worstOf<Judged extends { readonly rollout: Rollout }>(all: readonly Judged[]): Judged {
-  return all.reduce((worst, it) => (badness[it.rollout.phase] > badness[worst.rollout.phase] ? it : worst));
+export function selectWorstVerdict<Item extends { readonly rollout: Rollout }>(all: readonly Item[]): Item {
+  return all.reduce((worst, it) => (phaseSeverity[it.rollout.phase] > phaseSeverity[worst.rollout.phase] ? it : worst));
 }
 
 /** Nobody has watched the settle time, so a rollout that only waits for it counts as deployed. */
-function byDefaults({ live, now }: Snapshot): Judgement {
-  return judge({ ...live, timing: { ...timingDefaults, settleMs: 0 }, modified: "failure" }, now);
+function evaluateWithDefaults({ live, now }: LiveSnapshot): RolloutEvaluation {
+  return evaluateRollout({ ...live, timing: { ...timingDefaults, settleMs: 0 }, modified: "failure" }, now);
 }

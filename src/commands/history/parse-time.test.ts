@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { timeText } from "../terminal/view.ts";
-import { parseTime } from "./parse-time.ts";
+import { formatZonedTime } from "../terminal/view.ts";
+import { parsePastTime } from "./parse-time.ts";
 
 /** Berlin, where summer time ended on October 25 at 01:00 UTC. It is 13:00 there. */
 const clock = {
@@ -39,7 +39,7 @@ test.each([
   ["@1793629800", "2026-11-02T14:30Z"],
   ["1793629800000", "2026-11-02T14:30Z"],
 ])("%j is %s", (typed, meant) => {
-  expect(parseTime(typed, clock)).toEqual({ ms: Date.parse(meant) });
+  expect(parsePastTime(typed, clock)).toEqual({ ms: Date.parse(meant) });
 });
 
 test.each([
@@ -56,10 +56,12 @@ test.each([
   "99999999999w",
   "14:30 +99",
 ])("%j is refused, and not guessed", (typed) => {
-  expect(parseTime(typed, clock)).toEqual({ problem: expect.stringMatching(/^is not a valid time\. Use a format/) as string });
+  expect(parsePastTime(typed, clock)).toEqual({
+    problem: expect.stringMatching(/^is not a valid time\. Use a format/) as string,
+  });
 });
 
 test.each([0, 60, -210, 345])("a time that was printed %i minutes from UTC means the same anywhere", (offset) => {
   const ms = Date.parse("2026-11-02T23:59:58Z");
-  expect(parseTime(timeText(ms, { offsetAt: () => offset }), clock)).toEqual({ ms });
+  expect(parsePastTime(formatZonedTime(ms, { offsetAt: () => offset }), clock)).toEqual({ ms });
 });

@@ -1,33 +1,35 @@
-import { type View, timeText } from "../terminal/view.ts";
+import { type TerminalView, formatZonedTime } from "../terminal/view.ts";
 
-type Clock = Pick<View, "now" | "offsetAt">;
+type Clock = Pick<TerminalView, "now" | "offsetAt">;
 
 const minuteMs = 60_000;
 const dayMs = 86_400_000;
 const unitsMs: Readonly<Record<string, number>> = { w: 7 * dayMs, d: dayMs, h: 3_600_000, m: minuteMs, s: 1_000 };
-const amount = /(\d+(?:\.\d+)?|an? )\s*(weeks?|w|days?|d|hours?|hrs?|h|minutes?|mins?|m|seconds?|secs?|s)(?![a-z])[ ,]*/g;
-const dayAndClock =
+const amountPattern = /(\d+(?:\.\d+)?|an? )\s*(weeks?|w|days?|d|hours?|hrs?|h|minutes?|mins?|m|seconds?|secs?|s)(?![a-z])[ ,]*/g;
+const dateTimePattern =
   /^(\d{4}-\d\d-\d\d|today|yesterday)?(?:(?:^|t|,? |(?<=[a-z]) at )(\d\d?):(\d\d)(?::(\d\d)([.,]\d+)?)? ?(am|pm)?)? ?(z|utc|gmt)? ?(?:([+-])(\d\d?):?(\d\d)?)?$/;
 
 /** Reads a past time as people type it. Without a zone it is the reader's local time, and a day alone is its first moment. */
-export function parseTime(typed: string, clock: Clock): { readonly ms: number } | { readonly problem: string } {
-  const text = typed.trim().toLowerCase().replaceAll(/\s+/g, " ").slice(0, 100);
-  const ms = timeAgo(text, clock.now) ?? unixTime(text) ?? calendarTime(text, clock) ?? printedTime(text);
+export function parsePastTime(input: string, clock: Clock): { readonly ms: number } | { readonly problem: string } {
+  const text = input.trim().toLowerCase().replaceAll(/\s+/g, " ").slice(0, 100);
+  const ms = parseRelativeTime(text, clock.now) ?? parseUnixTime(text) ?? parseCalendarTime(text, clock) ?? parseToolTime(text);
   if (ms === null || !(ms >= 0)) {
     const forms = "'2h ago', 14:30, 'yesterday 14:30', '2026-11-23 14:30' or 2026-11-23T14:30:00Z";
     return {
       problem: `is not a valid time. Use a format such as ${forms}. The time zone can be Z, UTC, or an offset such as +01:00.`,
     };
   }
-  return ms > clock.now ? { problem: `is in the future: it is now ${timeText(clock.now, clock)}. Check the time zone.` } : { ms };
+  return ms > clock.now
+    ? { problem: `is in the future: it is now ${formatZonedTime(clock.now, clock)}. Check the time zone.` }
+    : { ms };
 }
 
 /** `2h ago`, `1 hour 30 minutes ago`, and `2h` as in `kubectl logs --since`. */
-function timeAgo(text: string, now: number): number | null {
+function parseRelativeTime(text: string, now: number): number | null {
   if (text === "now") return now;
-  const span = text.replace(/^(now)?-| ago$/, "");
-  if (span === "" || span.replaceAll(amount, "") !== "") return null;
-  const parts = [...span.matchAll(amount)];
+  const interval = text.replace(/^(now)?-| ago$/, "");
+  if (interval === "" || interval.replaceAll(amountPattern, "") !== "") return null;
+  const parts = [...interval.matchAll(amountPattern)];
   return parts.reduce(
     (ms, [, count = "", unit = ""]) => ms - (count.startsWith("a") ? 1 : Number(count)) * (unitsMs[unit[0] ?? ""] ?? 0),
     now,
@@ -35,48 +37,48 @@ function timeAgo(text: string, now: number): number | null {
 }
 
 /** Seconds as `date +%s` prints them, or milliseconds as in the address of a Grafana page. */
-function unixTime(text: string): number | null {
+function parseUnixTime(text: string): number | null {
   const [, seconds, milliseconds = "000"] = /^@?(\d{10})(\d{3})?$/.exec(text) ?? [];
   return seconds === undefined ? null : Number(seconds + milliseconds);
 }
 
-function calendarTime(text: string, { now, offsetAt }: Clock): number | null {
-  const [, day, hours, minutes = "00", seconds = "00", fraction = "", half, utc, sign, zoneHours = "0", zoneMinutes = "0"] =
-    dayAndClock.exec(text) ?? [];
+function parseCalendarTime(text: string, { now, offsetAt }: Clock): number | null {
+  const [, day, hours, minutes = "00", seconds = "00", fraction = "", meridiem, utc, sign, zoneHours = "0", zoneMinutes = "0"] =
+    dateTimePattern.exec(text) ?? [];
   if (day === undefined && hours === undefined) return null;
-  const hour = hourOfDay(hours, half);
-  const written = offsetMinutes(sign, Number(zoneHours), Number(zoneMinutes));
-  if (hour === null || written === null) return null;
-  const offsetMs = (ms: number) => (utc === undefined && sign === undefined ? offsetAt(ms) : written) * minuteMs;
-  const on = (date: string) => {
+  const hour = toHourOfDay(hours, meridiem);
+  const explicitOffset = toOffsetMinutes(sign, Number(zoneHours), Number(zoneMinutes));
+  if (hour === null || explicitOffset === null) return null;
+  const offsetMs = (ms: number) => (utc === undefined && sign === undefined ? offsetAt(ms) : explicitOffset) * minuteMs;
+  const parseOnDate = (date: string) => {
     const wall = `${date}T${String(hour).padStart(2, "0")}:${minutes}:${seconds}`;
     const wallMs = Date.parse(`${wall}${fraction.replace(",", ".")}Z`);
     // Date.parse takes February 30 for a day in March.
     if (Number.isNaN(wallMs) || !new Date(wallMs).toISOString().startsWith(wall)) return null;
     return wallMs - offsetMs(wallMs - offsetMs(wallMs));
   };
-  const daysAgo = (days: number) => on(new Date(now + offsetMs(now) - days * dayMs).toISOString().slice(0, 10));
-  if (day !== undefined) return day === "today" ? daysAgo(0) : day === "yesterday" ? daysAgo(1) : on(day);
+  const daysAgo = (days: number) => parseOnDate(new Date(now + offsetMs(now) - days * dayMs).toISOString().slice(0, 10));
+  if (day !== undefined) return day === "today" ? daysAgo(0) : day === "yesterday" ? daysAgo(1) : parseOnDate(day);
   // A clock time alone is the last time that the clock showed it.
   return (daysAgo(0) ?? now) > now ? daysAgo(1) : daysAgo(0);
 }
 
-/** The hour on a 24-hour clock. `half` is "am" or "pm", if one was typed. null for an hour such as 13 pm. */
-function hourOfDay(hours: string | undefined, half: string | undefined): number | null {
-  if (half === undefined) return Number(hours ?? 0);
+/** The hour on a 24-hour clock. `meridiem` is "am" or "pm", if one was typed. null for an hour such as 13 pm. */
+function toHourOfDay(hours: string | undefined, meridiem: string | undefined): number | null {
+  if (meridiem === undefined) return Number(hours ?? 0);
   if (Number(hours) > 12) return null;
-  return (Number(hours) % 12) + (half === "pm" ? 12 : 0);
+  return (Number(hours) % 12) + (meridiem === "pm" ? 12 : 0);
 }
 
 /** A zone's offset from UTC, such as -210 for -03:30. null if it is out of range. */
-function offsetMinutes(sign: string | undefined, hours: number, minutes: number): number | null {
+function toOffsetMinutes(sign: string | undefined, hours: number, minutes: number): number | null {
   if (hours > 14 || minutes > 59) return null;
   return (sign === "-" ? -1 : 1) * (hours * 60 + minutes);
 }
 
 /** What `git log`, `date -u` and mail headers print. Date.parse makes a time of almost any text, so the form is checked first. */
-function printedTime(text: string): number | null {
-  const isPrinted =
+function parseToolTime(text: string): number | null {
+  const isKnownFormat =
     /^[a-z]{3},? ([a-z]{3} \d\d?|\d\d? [a-z]{3} \d{4}) \d\d:\d\d:\d\d (utc \d{4}|(\d{4} )?(gmt|utc|[+-]\d{4}))$/.test(text);
-  return isPrinted ? Date.parse(text) : null;
+  return isKnownFormat ? Date.parse(text) : null;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { variantOf } from "../../core/fleet/version.ts";
+import { computeVariant } from "../../core/fleet/version.ts";
 import { stripObject } from "./strip-object.ts";
 
 /** As it is written to the file. */
@@ -25,7 +25,7 @@ test.each([
     {
       deploymentID: "d",
       options: { helm: { valuesFrom: [] }, keepResources: true },
-      stagedOptions: { helm: { version: "2.0.0", valuesFrom: [] }, variant: variantOf({ helm: { version: "2.0.0" } }) },
+      stagedOptions: { helm: { version: "2.0.0", valuesFrom: [] }, variant: computeVariant({ helm: { version: "2.0.0" } }) },
     },
   ],
   ["Job", { backoffLimit: 0, template: { spec: { containers: [] } } }, { backoffLimit: 0 }],

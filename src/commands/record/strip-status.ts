@@ -1,6 +1,6 @@
-import { safeText } from "../../core/fleet/errors/read-error.ts";
-import { patchWithoutValues } from "../../core/fleet/patched-fields.ts";
-import { type RawObject, listOf, objectOf } from "../../core/fleet/raw-value.ts";
+import { sanitizeError } from "../../core/fleet/errors/read-error.ts";
+import { stripPatchValues } from "../../core/fleet/patched-fields.ts";
+import { type RawObject, toArray, toObject } from "../../core/fleet/raw-value.ts";
 
 /** The fields of a status, at any depth, whose texts are names, ids, states or times. */
 const plainFields = new Set(
@@ -11,7 +11,7 @@ const plainFields = new Set(
   ].flatMap((it) => it.split(" ")),
 );
 
-interface Owner {
+interface StripOptions {
   readonly kind: string;
   readonly hasSecretValues: boolean;
 }
@@ -20,37 +20,39 @@ interface Owner {
  * Keeps numbers, flags and plain fields. The errors that Signalman reads are kept as it reads them, and a patch keeps its fields.
  * Every other text is left out: Fleet repeats errors in summaries and displays, on objects that do not show what feeds them.
  */
-export function stripStatus(status: unknown, { kind, hasSecretValues }: Owner): unknown {
+export function stripStatus(status: unknown, { kind, hasSecretValues }: StripOptions): unknown {
   if (status === undefined) return undefined;
-  const entries = (field: string, restore: (entry: RawObject) => RawObject) => {
-    const list = objectOf(status)[field];
-    return list === undefined ? {} : { [field]: listOf(list).map((it) => ({ ...plainObject(it), ...restore(objectOf(it)) })) };
+  const stripList = (field: string, restore: (entry: RawObject) => RawObject) => {
+    const list = toObject(status)[field];
+    return list === undefined
+      ? {}
+      : { [field]: toArray(list).map((it) => ({ ...keepPlainFields(it), ...restore(toObject(it)) })) };
   };
   return {
-    ...plainObject(status),
-    ...entries("conditions", ({ type, reason, message }) => {
-      const isFromBelow = type === "Ready" && kind !== "Bundle" && kind !== "BundleDeployment";
+    ...keepPlainFields(status),
+    ...stripList("conditions", ({ type, reason, message }) => {
+      const isAggregated = type === "Ready" && kind !== "Bundle" && kind !== "BundleDeployment";
       const isRead = kind !== "Cluster" && kind !== "ClusterGroup";
       return {
         reason: isRead ? reason : undefined,
-        message: (isRead && safeText(message, hasSecretValues || isFromBelow)) || undefined,
+        message: (isRead && sanitizeError(message, hasSecretValues || isAggregated)) || undefined,
       };
     }),
-    ...entries("nonReadyStatus", (entry) => {
-      const texts = listOf(objectOf(entry["summary"])["message"]);
-      const message = texts.map((it) => safeText(it, hasSecretValues || entry["kind"] === "Secret"));
-      return { summary: { ...plainObject(entry["summary"]), message } };
+    ...stripList("nonReadyStatus", (entry) => {
+      const texts = toArray(toObject(entry["summary"])["message"]);
+      const message = texts.map((it) => sanitizeError(it, hasSecretValues || entry["kind"] === "Secret"));
+      return { summary: { ...keepPlainFields(entry["summary"]), message } };
     }),
-    ...entries("modifiedStatus", ({ patch }) => ({ patch: patchWithoutValues(patch) || undefined })),
+    ...stripList("modifiedStatus", ({ patch }) => ({ patch: stripPatchValues(patch) || undefined })),
   };
 }
 
-function plainObject(value: unknown): RawObject {
+function keepPlainFields(value: unknown): RawObject {
   return Object.fromEntries(
-    Object.entries(objectOf(value)).flatMap(([field, inner]): [string, unknown][] => {
+    Object.entries(toObject(value)).flatMap(([field, inner]): [string, unknown][] => {
       if (typeof inner === "string") return plainFields.has(field) ? [[field, inner]] : [];
-      if (Array.isArray(inner)) return [[field, inner.filter((it) => typeof it === "object").map(plainObject)]];
-      return [[field, typeof inner === "object" && inner !== null ? plainObject(inner) : inner]];
+      if (Array.isArray(inner)) return [[field, inner.filter((it) => typeof it === "object").map(keepPlainFields)]];
+      return [[field, typeof inner === "object" && inner !== null ? keepPlainFields(inner) : inner]];
     }),
   );
 }

@@ -4,23 +4,23 @@ import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/
 import { createReceiverWorld, type ReceiverWorld } from "../../../simulator/world/receiver.ts";
 import { sampleSettings } from "../../../test/support/samples/settings.ts";
 import type { PullRequest } from "../../core/git/relation.ts";
-import { sampleMessage } from "../../core/message/sample-message.ts";
+import { createSampleMessage } from "../../core/message/sample-message.ts";
 import { eventTypes } from "../../core/notification/rule.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
 import { systemClock } from "../../clock/system-clock.ts";
-import { shownHeaders } from "../../hosts/github/assumed-github.ts";
+import { maskRequestHeaders } from "../../hosts/github/dry-run-github.ts";
 import { startGitHub } from "../../hosts/github/start-github.ts";
-import { observedFetch } from "../../hosts/shared/observed-fetch.ts";
+import { observeWrites } from "../../hosts/shared/observed-fetch.ts";
 import { createHttpClient, type HttpClient } from "../../http/client.ts";
 import { createLog } from "../../telemetry/log.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
 import type { Settings } from "../../settings/settings.ts";
-import type { ShownRequest } from "../assumed-io.ts";
-import { checkSource, validOf } from "../check/check-source.ts";
-import { destinationIo } from "../destination-io.ts";
-import { applyStep, renderTrial } from "./render-trial.ts";
-import { sampleTrials } from "./sample-trials.ts";
-import { silenceOf, type Trial } from "./trial.ts";
+import type { ShownRequest } from "../dry-run-io.ts";
+import { checkSource, getValidNotification } from "../check/check-source.ts";
+import { createDestinationIoFactory } from "../destination-io.ts";
+import { applyTestStep, renderTestMessage } from "./render-test-message.ts";
+import { buildSampleTestMessages } from "./sample-test-messages.ts";
+import { explainSkip, type TestMessage } from "./test-message.ts";
 import { onlyGitHub } from "../../../test/modules/github/host-of.ts";
 
 const instance = { name: "blue", cluster: "0b6a6f8e-5f5b-4a3e-9f63-1d1f2c5a7e11", shard: "" };
@@ -81,7 +81,7 @@ async function mergedPullRequest(): Promise<PullRequest> {
 }
 
 /** Only an App may write check runs; the others are written with a token. */
-function settingsFor({ rule }: Trial): Settings {
+function settingsFor({ rule }: TestMessage): Settings {
   const gitHubApiUrl = github.url;
   if (rule.config.type !== "checkRun") return sampleSettings({ gitHubToken: "ada-token", gitHubApiUrl });
   const { app, privateKey } = github.world.installations;
@@ -90,7 +90,7 @@ function settingsFor({ rule }: Trial): Settings {
 }
 
 /** The requests that `run` sends for a trial, with real clients, a simulated GitHub and a receiver. */
-async function sent(trial: Trial): Promise<ShownRequest[]> {
+async function sent(trial: TestMessage): Promise<ShownRequest[]> {
   const requests: ShownRequest[] = [];
   const { clients } = await startGitHub({
     settings: settingsFor(trial),
@@ -99,18 +99,18 @@ async function sent(trial: Trial): Promise<ShownRequest[]> {
     metrics: await createMetrics(),
     onPushed: () => {},
     onInstalled: () => {},
-    guardedFetch: http.fetchTrusting,
-    fetch: observedFetch(globalThis.fetch, ({ method, url, headers, body }) => {
-      requests.push({ method, url, headers: shownHeaders(headers), body });
+    guardedFetch: http.createGuardedFetch,
+    fetch: observeWrites(globalThis.fetch, ({ method, url, headers, body }) => {
+      requests.push({ method, url, headers: maskRequestHeaders(headers), body });
     }),
   });
-  const ioOf = destinationIo({
+  const ioOf = createDestinationIoFactory({
     hostOf: onlyGitHub(async () => clients),
     http,
     secret: async ({ key }) => secrets[key] ?? "",
     slots: new SlotMemories(),
   });
-  const outcome = await applyStep(trial, ioOf(trial.rule.account), { instance, signal });
+  const outcome = await applyTestStep(trial, ioOf(trial.rule.account), { instance, signal });
   expect(outcome).toMatchObject({ kind: "delivered" });
   const hooks = receiver.requests.map(({ method, path, headers, body }) => ({ method, url: face.url + path, headers, body }));
   receiver.requests.length = 0;
@@ -134,18 +134,22 @@ test.each(eventTypes)("%s: what is rendered is what is sent, to the byte", async
   const isOlder = event === "GitRepoRolledBack";
   const checked = checkSource({ file: "-", text: notificationAt(face.url) });
   expect(checked.findings).toEqual([]);
-  const { trials } = sampleTrials(
-    checked.notifications.map(validOf).filter((it) => it !== null),
+  const { tests } = buildSampleTestMessages(
+    checked.notifications.map(getValidNotification).filter((it) => it !== null),
     event,
   );
   const rendered: Record<string, number> = {};
-  for (const { rule, stream } of trials) {
+  for (const { rule, stream } of tests) {
     const commits = { commit: pullRequest.mergeCommit, rolledBackTo: isOlder ? github.first : "" };
     const isOfGitRepo = !event.startsWith("Cluster");
-    const message = sampleMessage(event, isOfGitRepo ? { ...commits, pullRequests: [pullRequest] } : {});
-    const trial = { rule, message, stream, unfit: "" };
-    if (silenceOf(trial) !== "") continue;
-    const { requests } = await renderTrial(trial, { instance, settings: { gheHost: "", gitHubApiUrl: github.url }, signal });
+    const message = createSampleMessage(event, isOfGitRepo ? { ...commits, pullRequests: [pullRequest] } : {});
+    const trial = { rule, message, stream, skipReason: "" };
+    if (explainSkip(trial) !== "") continue;
+    const { requests } = await renderTestMessage(trial, {
+      instance,
+      settings: { gheHost: "", gitHubApiUrl: github.url },
+      signal,
+    });
     expect((await sent(trial)).map(withoutTransport)).toEqual(requests.map(withoutTransport));
     rendered[rule.destination] = requests.length;
   }

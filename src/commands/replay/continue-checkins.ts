@@ -1,5 +1,5 @@
 import type { Clock } from "../../clock/clock.ts";
-import { punctualMs } from "../../core/fleet/checkins.ts";
+import { getCheckinGapMaxMs } from "../../core/fleet/checkins.ts";
 import type { ClusterRecord } from "../../core/fleet/record.ts";
 import type { CoreState } from "../../core/state/core-state.ts";
 import type { Engine } from "../../engine/engine.ts";
@@ -17,12 +17,12 @@ export function continueCheckins(state: CoreState, engine: Engine, clock: Clock)
     });
   const unanswered = findUnansweredClusters(state);
   for (const it of state.inventory.clusters())
-    if (clock.now() - it.lastSeenMs <= punctualMs(it) && !unanswered.includes(it.name)) schedule(it);
+    if (clock.now() - it.lastSeenMs <= getCheckinGapMaxMs(it) && !unanswered.includes(it.name)) schedule(it);
 }
 
 function findUnansweredClusters({ memories }: CoreState): readonly string[] {
   const deployments = [...memories.values()].flatMap((it) =>
-    [...it.unanswered.keys()].flatMap((uid) => it.deployments.get(uid) ?? []),
+    [...it.awaitingAgent.keys()].flatMap((uid) => it.deployments.get(uid) ?? []),
   );
   return deployments.filter((it) => it.health.code !== null).map((it) => it.clusterName);
 }

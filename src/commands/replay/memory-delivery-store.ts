@@ -1,5 +1,5 @@
 import type { DeliveryDocument } from "../../core/delivery/stream/delivery-document.ts";
-import type { DeliveryStore, SaveAnswer } from "../../ports/ports.ts";
+import type { DeliveryStore, SaveResult } from "../../ports/ports.ts";
 
 /** Keeps Deliveries in memory, because `replay` does not write to a cluster. */
 export class MemoryDeliveryStore implements DeliveryStore {
@@ -13,12 +13,12 @@ export class MemoryDeliveryStore implements DeliveryStore {
     return [];
   }
 
-  async save(document: DeliveryDocument): Promise<SaveAnswer> {
+  async save(document: DeliveryDocument): Promise<SaveResult> {
     this.#documents.set(`${document.namespace}/${document.name}`, document);
     return { kind: "saved" };
   }
 
-  async remove({ namespace, name }: { namespace: string; name: string }): Promise<SaveAnswer> {
+  async remove({ namespace, name }: { namespace: string; name: string }): Promise<SaveResult> {
     this.#documents.delete(`${namespace}/${name}`);
     return { kind: "saved" };
   }

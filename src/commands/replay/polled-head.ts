@@ -1,12 +1,12 @@
-import { project } from "../../core/fleet/project.ts";
-import { followedBranch } from "../../core/fleet/followed-branch.ts";
-import { repositoryKey, repositoryKeyOf } from "../../core/git/parse-repository.ts";
+import { projectObject } from "../../core/fleet/project.ts";
+import { getTrackedRef } from "../../core/fleet/tracked-ref.ts";
+import { getRepositoryKey, parseRepositoryKey } from "../../core/git/parse-repository.ts";
 import type { Repository } from "../../core/git/relation.ts";
 import type { RecordedCommits } from "./recorded-commits.ts";
 import type { Recording } from "./recording.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
 
-export interface Branch {
+export interface RepositoryBranch {
   readonly repository: Repository;
   readonly branch: string;
 }
@@ -16,9 +16,9 @@ export interface Branch {
  * before that poll, or Fleet never polled the branch, it is the newest commit that Fleet had heard of. Returns null if no GitRepo
  * in the recording follows the branch.
  */
-export function polledHead(
+export function findPolledHead(
   { recording, commits }: { recording: Recording; commits: RecordedCommits },
-  { repository, branch }: Branch,
+  { repository, branch }: RepositoryBranch,
   now: number,
 ): string | null {
   let head: string | null = null;
@@ -26,15 +26,15 @@ export function polledHead(
   const sinceLastPoll = new Set<string>();
   const lastWebhooks = new Map<string, string>();
   // Webhooks can arrive out of order, so an ancestor does not replace its descendant.
-  const newestHeardOf = () =>
+  const findNewestSeen = () =>
     sinceLastPoll.size === 0
       ? head
-      : [...sinceLastPoll].reduce((newest, sha) => (commits.reachedFrom(newest).shas.has(sha) ? newest : sha));
-  for (const { ms, gitRepo } of gitReposIn(recording).get(repositoryKey(repository)) ?? []) {
-    if (followedBranch(gitRepo) !== followedBranch({ branch, revision: "" })) continue;
+      : [...sinceLastPoll].reduce((newest, sha) => (commits.findReachable(newest).shas.has(sha) ? newest : sha));
+  for (const { ms, gitRepo } of getGitRepoStates(recording).get(getRepositoryKey(repository)) ?? []) {
+    if (getTrackedRef(gitRepo) !== getTrackedRef({ branch, revision: "" })) continue;
     const { uid, commit, pollingCommit, webhookCommit, lastPollingMs } = gitRepo;
     const isPast = recording.startedMs + ms <= now;
-    if (!isPast && webhookCommit !== (lastWebhooks.get(uid) ?? webhookCommit)) return newestHeardOf();
+    if (!isPast && webhookCommit !== (lastWebhooks.get(uid) ?? webhookCommit)) return findNewestSeen();
     lastWebhooks.set(uid, webhookCommit);
     head = pollingCommit || commit || head;
     if (lastPollingMs >= now) return head;
@@ -43,21 +43,21 @@ export function polledHead(
     if (polledMs > 0 && head !== null) sinceLastPoll.add(head);
     else if (commit !== "" && isPast) sinceLastPoll.add(commit);
   }
-  return polledMs > 0 ? head : newestHeardOf();
+  return polledMs > 0 ? head : findNewestSeen();
 }
 
-type Seen = ReadonlyMap<string, readonly { readonly ms: number; readonly gitRepo: GitRepoRecord }[]>;
+type GitRepoStates = ReadonlyMap<string, readonly { readonly ms: number; readonly gitRepo: GitRepoRecord }[]>;
 
 /** A cache, because a chat asks for each head every five minutes. */
-const known = new WeakMap<Recording, Seen>();
+const cache = new WeakMap<Recording, GitRepoStates>();
 
 /** The recorded states of all GitRepos, by repository. */
-function gitReposIn(recording: Recording): Seen {
+function getGitRepoStates(recording: Recording): GitRepoStates {
   const read = () =>
     recording.changes.flatMap(({ ms, object }) =>
-      [project(object)].flatMap((it) => (it?.kind === "GitRepo" ? { ms, gitRepo: it } : [])),
+      [projectObject(object)].flatMap((it) => (it?.kind === "GitRepo" ? { ms, gitRepo: it } : [])),
     );
-  const seen = known.get(recording) ?? Map.groupBy(read(), (it) => repositoryKeyOf(it.gitRepo.repo));
-  known.set(recording, seen);
-  return seen;
+  const states = cache.get(recording) ?? Map.groupBy(read(), (it) => parseRepositoryKey(it.gitRepo.repo));
+  cache.set(recording, states);
+  return states;
 }

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { isGitDiff } from "../../hosts/shared/git-diff.ts";
 
-const pullRequest = z.looseObject({
+const pullRequestSchema = z.looseObject({
   number: z.number(),
   title: z.string().catch(""),
   headSha: z.string().catch(""),
@@ -10,24 +10,24 @@ const pullRequest = z.looseObject({
   base: z.string().catch(""),
   files: z.array(z.string()).optional(),
 });
-const numberOrMore = z.preprocess((it) => (typeof it === "number" ? { number: it } : it), pullRequest);
+const numberOrPullRequest = z.preprocess((it) => (typeof it === "number" ? { number: it } : it), pullRequestSchema);
 
 /** One line of `--commits FILE`, or one entry of a recording's `meta.git` (src/commands/replay/README.md#the-commits-file). */
-export const recordedCommit = z.looseObject({
+export const recordedCommitSchema = z.looseObject({
   sha: z.string(),
   parents: z.array(z.string()),
   message: z.string().default(""),
   author: z.string().catch(""),
   /** What `git diff` prints for it, against its first parent. */
   diff: z.string().refine(isGitDiff).optional(),
-  pullRequest: z.preprocess((it) => (it === undefined || Array.isArray(it) ? it : [it]), z.array(numberOrMore).optional()),
+  pullRequest: z.preprocess((it) => (it === undefined || Array.isArray(it) ? it : [it]), z.array(numberOrPullRequest).optional()),
 });
-export type RecordedCommit = z.output<typeof recordedCommit>;
+export type RecordedCommit = z.output<typeof recordedCommitSchema>;
 
-export interface RecordedPullRequest extends z.output<typeof pullRequest> {
+export interface RecordedPullRequest extends z.output<typeof pullRequestSchema> {
   readonly merge: RecordedCommit;
   /** Its place in the order of merges, from 1. */
-  readonly place: number;
+  readonly mergeOrder: number;
 }
 
 /** The commits of a recording, oldest first. They may be of several repositories, and may begin after a repository's root. */
@@ -41,7 +41,7 @@ export class RecordedCommits {
     this.#bySha = new Map(commits.map((it) => [it.sha, it]));
     this.#merges = [...this.#bySha.values()]
       .flatMap((merge) => (merge.pullRequest ?? []).map((it) => ({ ...it, merge })))
-      .map((it, index) => ({ ...it, place: index + 1 }));
+      .map((it, index) => ({ ...it, mergeOrder: index + 1 }));
     this.newest = commits.at(-1)?.sha ?? null;
   }
 
@@ -50,18 +50,18 @@ export class RecordedCommits {
     return this.#bySha.get(sha) ?? (sha.length < 7 ? undefined : [...this.#bySha.values()].find((it) => it.sha.startsWith(sha)));
   }
 
-  /** The commit and its ancestors. `isWhole` is false if the recording lacks the line of one of them. */
-  reachedFrom(sha: string): { readonly shas: ReadonlySet<string>; readonly isWhole: boolean } {
+  /** The commit and its ancestors. `isComplete` is false if the recording lacks the line of one of them. */
+  findReachable(sha: string): { readonly shas: ReadonlySet<string>; readonly isComplete: boolean } {
     const shas = new Set([sha]);
     for (const it of shas) for (const parent of this.#bySha.get(it)?.parents ?? []) shas.add(parent);
-    return { shas, isWhole: [...shas].every((it) => this.#bySha.has(it)) };
+    return { shas, isComplete: [...shas].every((it) => this.#bySha.has(it)) };
   }
 
   /** The commits of base..head; none if one of the two is not recorded. */
   range(base: string, head: string): readonly RecordedCommit[] {
     if (!this.#bySha.has(base)) return [];
-    const [ofBase, ofHead] = [this.reachedFrom(base).shas, this.reachedFrom(head).shas];
-    return [...this.#bySha.values()].filter(({ sha }) => ofHead.has(sha) && !ofBase.has(sha));
+    const [fromBase, fromHead] = [this.findReachable(base).shas, this.findReachable(head).shas];
+    return [...this.#bySha.values()].filter(({ sha }) => fromHead.has(sha) && !fromBase.has(sha));
   }
 
   /** If several commits name a pull request, as after a rebase, the last one merged it, and its line has the details. */
@@ -70,12 +70,12 @@ export class RecordedCommits {
   }
 
   /** The pull requests that the commit's line names, in the order of their merges. */
-  pullRequestsOf(commit: RecordedCommit): readonly RecordedPullRequest[] {
+  listPullRequests(commit: RecordedCommit): readonly RecordedPullRequest[] {
     // Two repositories in one file can both have a #1, so the merge must contain the commit.
-    const mergeOf = (number: number) =>
+    const findMerge = (number: number) =>
       this.#merges.findLast(
-        ({ merge, ...it }) => it.number === number && (merge === commit || this.reachedFrom(merge.sha).shas.has(commit.sha)),
+        ({ merge, ...it }) => it.number === number && (merge === commit || this.findReachable(merge.sha).shas.has(commit.sha)),
       );
-    return (commit.pullRequest ?? []).flatMap(({ number }) => mergeOf(number) ?? []);
+    return (commit.pullRequest ?? []).flatMap(({ number }) => findMerge(number) ?? []);
   }
 }

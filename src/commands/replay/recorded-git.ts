@@ -1,8 +1,8 @@
 import type { CommitNode, PullRequest } from "../../core/git/relation.ts";
 import { limits } from "../../core/limits.ts";
-import { isWithinLimits } from "../../hosts/shared/file-diffs.ts";
+import { isWithinDiffLimits } from "../../hosts/shared/file-diffs.ts";
 import { parseGitDiff } from "../../hosts/shared/git-diff.ts";
-import { withPullRequests } from "../../hosts/shared/merged-request.ts";
+import { assignPullRequests } from "../../hosts/shared/merged-request.ts";
 import type { Comparison, FileDiff, FoundCommit, HostGit, ListedCommit } from "../../ports/git-host.ts";
 import type { RecordedCommits, RecordedPullRequest } from "./recorded-commits.ts";
 
@@ -34,10 +34,10 @@ export class RecordedGit implements HostGit {
 
   async relation(base: string, head: string): Promise<Comparison> {
     if (!this.#commits.find(base) || !this.#commits.find(head)) throw new NotRecordedError("the commit is not in the recording");
-    const [ofBase, ofHead] = [this.#commits.reachedFrom(base), this.#commits.reachedFrom(head)];
-    if (ofHead.shas.has(base)) return { relation: base === head ? "same" : "ahead", commits: [] };
-    if (ofBase.shas.has(head)) return { relation: "behind", commits: [] };
-    if (ofBase.isWhole && ofHead.isWhole) return { relation: "diverged", commits: [] };
+    const [fromBase, fromHead] = [this.#commits.findReachable(base), this.#commits.findReachable(head)];
+    if (fromHead.shas.has(base)) return { relation: base === head ? "same" : "ahead", commits: [] };
+    if (fromBase.shas.has(head)) return { relation: "behind", commits: [] };
+    if (fromBase.isComplete && fromHead.isComplete) return { relation: "diverged", commits: [] };
     throw new NotRecordedError("the recording's history has gaps");
   }
 
@@ -61,16 +61,16 @@ export class RecordedGit implements HostGit {
     const found = nodes.flatMap(({ sha }) => this.#commits.find(sha) ?? []);
     const commits = found.map((commit) => {
       const { sha, parents, message, author } = commit;
-      const requests = this.#commits.pullRequestsOf(commit).map((it) => ({
-        pullRequest: this.#shown(it),
-        mergedMs: it.place,
+      const requests = this.#commits.listPullRequests(commit).map((it) => ({
+        pullRequest: this.#toPullRequest(it),
+        mergedMs: it.mergeOrder,
         source: it.head,
         target: it.base || branch,
       }));
       return { sha, parents, message, author, requests };
     });
     // A recording has the order of the merges, and not their times.
-    return withPullRequests(commits, branch).map(({ mergedMs: _place, ...it }) => it);
+    return assignPullRequests(commits, branch).map(({ mergedMs: _order, ...it }) => it);
   }
 
   async openPullRequests(): Promise<never> {
@@ -79,18 +79,18 @@ export class RecordedGit implements HostGit {
 
   async mergedPullRequest(number: number): Promise<PullRequest | null> {
     const found = this.#commits.pullRequest(number);
-    return found ? this.#shown(found) : null;
+    return found ? this.#toPullRequest(found) : null;
   }
 
   async diff(sha: string): Promise<readonly FileDiff[] | null> {
     const commit = this.#commits.find(sha);
     if (commit === undefined) throw new NotRecordedError("the commit is not in the recording");
     if (commit.diff !== undefined) return parseGitDiff(commit.diff);
-    const files = this.#commits.pullRequestsOf(commit)[0]?.files?.map((path) => ({ path, oldPath: path, patch: null }));
-    return files !== undefined && isWithinLimits(files) ? files : null;
+    const files = this.#commits.listPullRequests(commit)[0]?.files?.map((path) => ({ path, oldPath: path, patch: null }));
+    return files !== undefined && isWithinDiffLimits(files) ? files : null;
   }
 
-  #shown({ number, title, headSha, merge }: RecordedPullRequest): PullRequest {
+  #toPullRequest({ number, title, headSha, merge }: RecordedPullRequest): PullRequest {
     return {
       number,
       mergeCommit: merge.sha,

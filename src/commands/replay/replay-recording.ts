@@ -1,29 +1,29 @@
 import { type CoreState, newCoreState } from "../../core/state/core-state.ts";
-import { anyRepository } from "../../core/notification/resolving/repository-policy.ts";
+import { allowAnyRepository } from "../../core/notification/resolving/repository-policy.ts";
 import type { Send } from "../../core/delivery/stream/effect.ts";
-import { contentOf } from "../../kubernetes/versions/bundle-versions.ts";
-import { project } from "../../core/fleet/project.ts";
-import { SecretValueUsers } from "../../core/fleet/errors/error-source.ts";
-import { recordKindOf } from "../../core/fleet/helm-op.ts";
+import { readBundleContent } from "../../kubernetes/versions/bundle-versions.ts";
+import { projectObject } from "../../core/fleet/project.ts";
+import { SecretValueTracker } from "../../core/fleet/errors/error-source.ts";
+import { toRecordKind } from "../../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind } from "../../core/fleet/record.ts";
-import { reportedRelation } from "../../core/message/event-document.ts";
+import { toEventRelation } from "../../core/message/event-document.ts";
 import { Actor } from "../../engine/actor.ts";
 import { Engine } from "../../engine/engine.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
-import type { Workloads } from "../../kubernetes/workloads/connect-workloads.ts";
+import type { WorkloadConnection } from "../../kubernetes/workloads/connect-workloads.ts";
 import type { HistoryStore } from "../../ports/ports.ts";
-import { assumedIo, type ShownRequest } from "../assumed-io.ts";
-import { assumedSite } from "../assumed-site.ts";
+import { createDryRunIo, type ShownRequest } from "../dry-run-io.ts";
+import { guessGitHubUrls } from "../assumed-urls.ts";
 import { continueCheckins } from "./continue-checkins.ts";
-import { type Branch, polledHead } from "./polled-head.ts";
+import { type RepositoryBranch, findPolledHead } from "./polled-head.ts";
 import { MemoryDeliveryStore } from "./memory-delivery-store.ts";
 import { type RecordedCommit, RecordedCommits } from "./recorded-commits.ts";
-import { recordedReader } from "./recorded-hosts.ts";
+import { createRecordedReader } from "./recorded-hosts.ts";
 import type { RecordedChange, Recording } from "./recording.ts";
-import { withheldBy } from "./withheld.ts";
-import { AssumedHosts } from "../../hosts/assumed-hosts.ts";
-import { ownSite, type SiteSettings } from "../../core/destination/hosts/github-site.ts";
+import { listUnsentReasons } from "./unsent-reasons.ts";
+import { DryRunHosts } from "../../hosts/dry-run-hosts.ts";
+import { getOwnGitHubUrls, type GitHubUrlSettings } from "../../core/destination/hosts/github-urls.ts";
 
 /** One request that would have been sent. */
 export interface ReplayedRequest {
@@ -43,18 +43,18 @@ const initialMs = 100;
 /** The clock runs on for this long after the last line. */
 const longestRunOnMs = 86_400_000;
 
-export interface Replay {
+export interface ReplayOptions {
   readonly recording: Recording;
   readonly commits: readonly RecordedCommit[];
   /** The raw objects, as a cluster would hold them. */
   readonly notifications: readonly unknown[];
   /** GitHub can be asked where a branch's head is. */
   readonly gitHubConfirms?: boolean;
-  readonly settings?: SiteSettings & { readonly agentCheckinIntervalMs?: number };
+  readonly settings?: GitHubUrlSettings & { readonly agentCheckinIntervalMs?: number };
   /** `SIGNALMAN_NAME`. */
   readonly name?: string;
   /** A recording has no workloads. A caller that knows them can answer for its clusters. */
-  readonly workloads?: Omit<Workloads, "close"> | undefined;
+  readonly workloads?: Omit<WorkloadConnection, "close"> | undefined;
   /** A caller that reads the histories can keep them itself. Their writes are then not among the requests. */
   readonly histories?: HistoryStore | undefined;
   /** A chat asks for each head every five minutes, also after the last line. A caller with short deadlines can end sooner. */
@@ -63,7 +63,7 @@ export interface Replay {
 
 /**
  * Plays a recording through the engine of `run` under a virtual clock, and passes each request to `onRequest` in order. GitHub's
- * responses are assumed, and every webhook succeeds. `onWithheld` receives the reason when a message is not sent.
+ * responses are assumed, and every webhook succeeds. `onBlocked` receives the reason when a message is not sent.
  */
 export async function replayRecording(
   {
@@ -76,25 +76,25 @@ export async function replayRecording(
     runOnMs = longestRunOnMs,
     gitHubConfirms = false,
     settings = { gheHost: "", gitHubApiUrl: "" },
-  }: Replay,
+  }: ReplayOptions,
   onRequest: (request: ReplayedRequest) => void,
-  onWithheld: (reason: string) => void = () => {},
+  onBlocked: (reason: string) => void = () => {},
 ): Promise<void> {
   const clock = new VirtualClock(recording.startedMs);
   const abort = new AbortController();
   const slots = new SlotMemories();
-  const hosts = new AssumedHosts();
+  const hosts = new DryRunHosts();
   const defects: string[] = [];
   const recorded = { recording, commits: new RecordedCommits(commits) };
-  const headOf = (branch: Branch) => (gitHubConfirms ? polledHead(recorded, branch, clock.now()) : null);
+  const headOf = (branch: RepositoryBranch) => (gitHubConfirms ? findPolledHead(recorded, branch, clock.now()) : null);
   const actor = new Actor({
     clock,
     store: new MemoryDeliveryStore(),
-    host: recordedReader({ commits: recorded.commits, settings, clock, headOf }),
+    host: createRecordedReader({ commits: recorded.commits, settings, clock, headOf }),
     io: (send) => {
-      const show = (request: ShownRequest) => onRequest(replayed(send, request, clock.now() - recording.startedMs));
+      const show = (request: ShownRequest) => onRequest(toReplayedRequest(send, request, clock.now() - recording.startedMs));
       return {
-        ...assumedIo({ settings, account: send.rule.account, slots, hosts, onRequest: show }),
+        ...createDryRunIo({ settings, account: send.rule.account, slots, hosts, onRequest: show }),
         ...(histories && { histories }),
       };
     },
@@ -103,18 +103,18 @@ export async function replayRecording(
     instance: { name, cluster: "replay", shard: "" },
     note: (effect) => {
       if (effect.kind === "note" && effect.note.kind === "defect") defects.push(effect.note.reason);
-      for (const reason of withheldBy(effect)) onWithheld(reason);
+      for (const reason of listUnsentReasons(effect)) onBlocked(reason);
     },
     signal: abort.signal,
   });
-  const isOwnHost = (host: string) => assumedSite(settings, host).hosts.has(host);
+  const isOwnHost = (host: string) => guessGitHubUrls(settings, host).hosts.has(host);
   const state = newCoreState({
     shard: "",
     installation: name,
-    repositoryPolicy: anyRepository,
+    repositoryPolicy: allowAnyRepository,
     isOwnHost,
     workloadAccess: workloads?.access,
-    ownSite: ownSite(settings),
+    ownHostUrls: getOwnGitHubUrls(settings),
   });
   const engine = new Engine({ state, clock, actor });
   engine.feed({ kind: "loaded", documents: [] });
@@ -125,7 +125,7 @@ export async function replayRecording(
   if (defects.length > 0) throw new Error(`This is a bug in Signalman, please report it: ${defects[0]}`);
 }
 
-interface Playing {
+interface PlayOptions {
   readonly state: CoreState;
   readonly engine: Engine;
   readonly clock: VirtualClock;
@@ -134,9 +134,9 @@ interface Playing {
   readonly checkinIntervalMs: number | undefined;
 }
 
-async function play({ state, engine, clock, recording, runOnMs, checkinIntervalMs }: Playing): Promise<void> {
+async function play({ state, engine, clock, recording, runOnMs, checkinIntervalMs }: PlayOptions): Promise<void> {
   const firstMs = recording.changes[0]?.ms ?? 0;
-  const reading = { secretValueUsers: new SecretValueUsers(), checkinIntervalMs };
+  const projectOptions = { secretValueTracker: new SecretValueTracker(), checkinIntervalMs };
   let isSynced = false;
   const moveTo = async (ms: number) => {
     while (clock.nextMs() < ms) {
@@ -155,7 +155,7 @@ async function play({ state, engine, clock, recording, runOnMs, checkinIntervalM
   for (const change of recording.changes) {
     if (!isSynced && change.ms > firstMs + initialMs) await sync(firstMs + initialMs);
     await moveTo(recording.startedMs + change.ms);
-    for (const fleetChange of fleetChanges(change, reading)) engine.feed({ kind: "fleet", change: fleetChange });
+    for (const fleetChange of toFleetChanges(change, projectOptions)) engine.feed({ kind: "fleet", change: fleetChange });
     await engine.idle();
   }
   if (!isSynced) await sync(firstMs + initialMs);
@@ -168,16 +168,16 @@ async function play({ state, engine, clock, recording, runOnMs, checkinIntervalM
 }
 
 /** Skips objects that do not belong to Fleet. Of a DELETED object, only the kind and uid matter. */
-function fleetChanges(change: RecordedChange, reading: Parameters<typeof project>[1]): FleetChange[] {
-  const record = project(change.object, { ...reading, contentOf });
+function toFleetChanges(change: RecordedChange, projectOptions: Parameters<typeof projectObject>[1]): FleetChange[] {
+  const record = projectObject(change.object, { ...projectOptions, readContent: readBundleContent });
   if (change.type !== "DELETED") return record === null ? [] : [{ kind: "put", record }];
   const { kind, metadata } = (change.object ?? {}) as { kind?: FleetObjectKind; metadata?: { uid?: string } };
   return kind === undefined || metadata?.uid === undefined
     ? []
-    : [{ kind: "remove", recordKind: recordKindOf(kind), uid: metadata.uid }];
+    : [{ kind: "remove", recordKind: toRecordKind(kind), uid: metadata.uid }];
 }
 
-function replayed({ message, rule }: Send, { body, ...request }: ShownRequest, ms: number): ReplayedRequest {
+function toReplayedRequest({ message, rule }: Send, { body, ...request }: ShownRequest, ms: number): ReplayedRequest {
   return {
     ms,
     gitRepo: `${message.gitRepo.namespace}/${message.gitRepo.name}`,
@@ -186,13 +186,13 @@ function replayed({ message, rule }: Send, { body, ...request }: ShownRequest, m
     cluster: message.cluster?.name ?? "",
     event: message.event,
     commit: message.commit,
-    relation: reportedRelation(message),
-    request: { ...request, body: parsedBody(body) },
+    relation: toEventRelation(message),
+    request: { ...request, body: parseBody(body) },
   };
 }
 
 /** A JSON body is shown as JSON, any other as text. */
-function parsedBody(body: string): unknown {
+function parseBody(body: string): unknown {
   try {
     return JSON.parse(body);
   } catch {

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import type { KubernetesObject } from "../../kubernetes/kubernetes-object.ts";
 import { KubernetesError } from "../../kubernetes/kubernetes-error.ts";
-import { Health } from "../../telemetry/health.ts";
+import { HealthProbes } from "../../telemetry/health.ts";
 import type { Log } from "../../telemetry/log.ts";
 import { awaitCluster, requirementsCheckMs, requirementsRetryMs } from "./await-cluster.ts";
 
@@ -34,7 +34,7 @@ function setting({ minor = "34", from = {} }: { minor?: string; from?: Readonly<
   const write = (first: unknown, text?: string) => void lines.push(text ?? String(first));
   const log = { error: write, warn: write, info: write } as unknown as Log;
   const clock = new VirtualClock(0);
-  const health = new Health(["cluster"]);
+  const health = new HealthProbes(["cluster"]);
   const stopping = new AbortController();
   onTestFinished(() => stopping.abort());
   const uid = awaitCluster({ client, namespace: "signalman", clock, health, log, signal: stopping.signal });
@@ -55,13 +55,13 @@ test("a replica is ready, and stands for the Lease, once the cluster has all tha
     "This cluster has no notifications.signalman.dev. Install them from Signalman's chart or manifests. " +
     "Signalman does not have permission to list bundles.fleet.cattle.io, create deliveries.signalman.dev. " +
     "Apply the roles from Signalman's chart or manifests again.";
-  expect(health.ready()).toEqual({ status: 503, body: `waiting for: cluster\n${reason}\n` });
+  expect(health.getReadiness()).toEqual({ status: 503, body: `waiting for: cluster\n${reason}\n` });
   await pass(requirementsRetryMs);
   expect(lines).toEqual([reason]);
   refused.clear();
   await pass(requirementsRetryMs);
   expect(await uid).toBe("uid-of-cluster");
-  expect(health.ready().status).toBe(200);
+  expect(health.getReadiness().status).toBe(200);
   expect(lines).toEqual([reason, "the cluster now meets all requirements"]);
 });
 
@@ -71,17 +71,17 @@ test("a replica that loses a permission becomes unready; an API server outage ch
   await uid;
   refused.set("all", 0);
   await pass(requirementsCheckMs);
-  expect(health.ready().status).toBe(200);
+  expect(health.getReadiness().status).toBe(200);
   refused.clear();
   refused.set("/clusters", 403);
   await pass(requirementsCheckMs);
-  expect(health.ready()).toMatchObject({
+  expect(health.getReadiness()).toMatchObject({
     status: 503,
     body: expect.stringContaining("does not have permission to list clusters.fleet.cattle.io"),
   });
   refused.clear();
   await pass(requirementsRetryMs);
-  expect(health.ready().status).toBe(200);
+  expect(health.getReadiness().status).toBe(200);
 });
 
 test("an API server outage at startup is retried, and logged once", async () => {

@@ -1,8 +1,8 @@
 import type { Clock } from "../../clock/clock.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { pause } from "../../clock/pause.ts";
-import { complainOfVersion, findLacks } from "../../kubernetes/requirements.ts";
-import type { Health } from "../../telemetry/health.ts";
+import { checkKubernetesVersion, checkRequirements } from "../../kubernetes/requirements.ts";
+import type { HealthProbes } from "../../telemetry/health.ts";
 import type { Log } from "../../telemetry/log.ts";
 
 /** The pause between two checks of a replica's requirements in the cluster: if all are met, and if one is missing. */
@@ -14,7 +14,7 @@ interface AwaitClusterOptions {
   /** Where the Lease is. */
   readonly namespace: string;
   readonly clock: Clock;
-  readonly health: Health;
+  readonly health: HealthProbes;
   readonly log: Log;
   readonly signal: AbortSignal;
 }
@@ -34,31 +34,31 @@ export function awaitCluster(options: AwaitClusterOptions): Promise<string | nul
 
 async function keepChecking(
   { client, namespace, clock, health, log, signal }: AwaitClusterOptions,
-  onFulfilled: (clusterUid: string | null) => void,
+  onReady: (clusterUid: string | null) => void,
 ): Promise<void> {
-  let isFulfilled = false;
+  let wasReady = false;
   let lastReason = "";
   while (!signal.aborted) {
-    const { refused, unreachable, clusterUid } = await findLacks(client, { namespace, signal });
+    const { unmet, unreachable, clusterUid } = await checkRequirements(client, { namespace, signal });
     if (signal.aborted) break;
-    const reason = [...refused, ...(isFulfilled ? [] : unreachable)].join(" ");
+    const reason = [...unmet, ...(wasReady ? [] : unreachable)].join(" ");
     if (reason !== "") {
-      health.wait("cluster", reason);
+      health.markNotReady("cluster", reason);
       if (reason !== lastReason) log.error({ code: "NotReady" }, reason);
     } else if (unreachable.length === 0) {
-      health.done("cluster");
+      health.markReady("cluster");
       if (lastReason !== "") log.info("the cluster now meets all requirements");
-      if (!isFulfilled) await warnOfVersion({ client, log, signal });
-      isFulfilled = true;
-      onFulfilled(clusterUid);
+      if (!wasReady) await warnIfOldVersion({ client, log, signal });
+      wasReady = true;
+      onReady(clusterUid);
     }
     lastReason = reason;
     await pause({ clock, ms: reason === "" ? requirementsCheckMs : requirementsRetryMs, signal });
   }
-  onFulfilled(null);
+  onReady(null);
 }
 
-async function warnOfVersion({ client, log, signal }: Pick<AwaitClusterOptions, "client" | "log" | "signal">): Promise<void> {
-  const complaint = await complainOfVersion(client, signal);
-  if (complaint !== "") log.warn({ code: "OldKubernetes" }, complaint);
+async function warnIfOldVersion({ client, log, signal }: Pick<AwaitClusterOptions, "client" | "log" | "signal">): Promise<void> {
+  const warning = await checkKubernetesVersion(client, signal);
+  if (warning !== "") log.warn({ code: "OldKubernetes" }, warning);
 }

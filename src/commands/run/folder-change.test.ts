@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
-import { folderChange, restartCheckMs } from "./folder-change.ts";
+import { waitForFolderChange, restartCheckMs } from "./folder-change.ts";
 
 let folder = "";
 beforeEach(async () => {
@@ -26,7 +26,7 @@ async function mount(version: string, secret: Readonly<Record<string, string>>):
 async function isChangeSeen(path: string, change: () => Promise<void>): Promise<boolean> {
   const clock = new VirtualClock(0);
   const stopping = new AbortController();
-  const changed = folderChange(path, { clock, signal: stopping.signal });
+  const changed = waitForFolderChange(path, { clock, signal: stopping.signal });
   await expect.poll(() => clock.nextMs()).toBe(restartCheckMs);
   await change();
   for (let looks = 1; looks <= 2; looks += 1) {

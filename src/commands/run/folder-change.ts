@@ -11,17 +11,20 @@ export const restartCheckMs = 10_000;
  * Resolves with true once a file in the folder is changed, added or removed; with false if `signal` is aborted first. Polls,
  * because the kubelet updates a mounted Secret by swapping a symlink, which file events do not report reliably.
  */
-export async function folderChange(folder: string, { clock, signal }: { clock: Clock; signal: AbortSignal }): Promise<boolean> {
-  const before = await fingerprintOf(folder);
+export async function waitForFolderChange(
+  folder: string,
+  { clock, signal }: { clock: Clock; signal: AbortSignal },
+): Promise<boolean> {
+  const before = await hashFolder(folder);
   while (!signal.aborted) {
     await pause({ clock, ms: restartCheckMs, signal });
-    if (!signal.aborted && (await fingerprintOf(folder)) !== before) return true;
+    if (!signal.aborted && (await hashFolder(folder)) !== before) return true;
   }
   return false;
 }
 
 /** A missing folder, as for an optional Secret, counts as empty. */
-async function fingerprintOf(folder: string): Promise<string> {
+async function hashFolder(folder: string): Promise<string> {
   const names = await readdir(folder).catch(() => []);
   const hash = createHash("sha256");
   // The kubelet's own folders begin with two dots.

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sampleSettings } from "../../../test/support/samples/settings.ts";
 import type { Settings } from "../../settings/settings.ts";
-import { gitHubAccess } from "./github-access.ts";
+import { resolveGitHubAccess } from "./github-access.ts";
 
 const app = { appId: 7, privateKey: "key", webhookSecret: "hush" };
 
@@ -18,7 +18,7 @@ test.each<[string, Partial<Settings>, boolean, RegExp]>([
   ["an install for another host", {}, false, /^$/],
   ["neither, yet", { restartOn: "/etc/signalman/github" }, false, /^Nothing is written to GitHub: .* "signalman setup"/],
 ])("%s", (_, fields, isListening, remark) => {
-  const access = gitHubAccess(sampleSettings(fields));
+  const access = resolveGitHubAccess(sampleSettings(fields));
   expect(access.settings.app).toBe(isListening);
-  expect(access.remark).toMatch(remark);
+  expect(access.warning).toMatch(remark);
 });

@@ -58,7 +58,16 @@ test("the statuses of many Notifications are written a few at a time", async () 
   onTestFinished(() => spy.mockRestore());
   const { reporter } = await newReporter();
   const streams = { total: 0, pending: 0, failing: 0 };
-  const valid = { uid: "u", generation: 1, isRefused: false, problems: [], failing: null, streams, lastSentMs: 0, lastError: "" };
+  const valid = {
+    uid: "u",
+    generation: 1,
+    isRejected: false,
+    problems: [],
+    failing: null,
+    streams,
+    lastSentMs: 0,
+    lastError: "",
+  };
   for (let index = 0; index < 100; index += 1)
     reporter.report({ ...valid, notification: { ...notification, name: `n${index}` } });
   await reporter.idle();
@@ -70,7 +79,7 @@ describe("a status that cannot be written", () => {
     notification,
     uid: "7d3f",
     generation: 1,
-    isRefused: true,
+    isRejected: true,
     problems: [{ code: "MissingField", path: ["spec"], message: "destinations is missing" }],
     failing: null,
     streams: { total: 0, pending: 0, failing: 0 },

@@ -1,5 +1,5 @@
 import type { NotificationReport, NotificationWarning } from "../../core/state/core-effect.ts";
-import { backoffMs } from "../../core/delivery/stream/backoff.ts";
+import { computeBackoffMs } from "../../core/delivery/stream/backoff.ts";
 import { formatProblem } from "../../core/notification/schema/problem.ts";
 import type { Clock } from "../../clock/clock.ts";
 import type { KubernetesEventInput, KubernetesEvents } from "../../kubernetes/kubernetes-events.ts";
@@ -25,10 +25,10 @@ export interface ReporterOptions {
 }
 
 /** A Notification's status that is being written, or tried again after a pause. */
-interface Writing {
+interface PendingWrite {
   /** The newest report that came meanwhile. */
   next: NotificationReport | null;
-  endPause: () => void;
+  cancelBackoff: () => void;
 }
 
 /**
@@ -37,7 +37,7 @@ interface Writing {
  */
 export class Reporter {
   readonly #options: ReporterOptions;
-  readonly #writing = new Map<string, Writing>();
+  readonly #pending = new Map<string, PendingWrite>();
   readonly #writes = new Set<Promise<void>>();
   readonly #lanes = new KeyedQueue();
   #lane = 0;
@@ -49,14 +49,14 @@ export class Reporter {
   /** Returns at once. */
   report(report: NotificationReport): void {
     const key = JSON.stringify(report.notification);
-    const writing = this.#writing.get(key);
-    if (writing === undefined) {
+    const pendingWrite = this.#pending.get(key);
+    if (pendingWrite === undefined) {
       const write = this.#write(key, report).finally(() => this.#writes.delete(write));
       this.#writes.add(write);
       return;
     }
-    writing.next = report;
-    writing.endPause();
+    pendingWrite.next = report;
+    pendingWrite.cancelBackoff();
   }
 
   /** Resolves when the reports so far are written. */
@@ -65,8 +65,8 @@ export class Reporter {
   }
 
   /** Returns at once. */
-  warn({ code, message, ...about }: NotificationWarning): void {
-    void this.#enqueue(() => this.#writeEvent({ ...about, type: "Warning", reason: code, action: "Deliver", note: message }));
+  warn({ code, message, ...subject }: NotificationWarning): void {
+    void this.#enqueue(() => this.#writeEvent({ ...subject, type: "Warning", reason: code, action: "Deliver", note: message }));
   }
 
   /** Runs a write in its turn. Returns false without writing if the term has ended by then. */
@@ -77,24 +77,24 @@ export class Reporter {
 
   async #write(key: string, first: NotificationReport): Promise<void> {
     const { signal } = this.#options;
-    const writing: Writing = { next: null, endPause: () => {} };
-    this.#writing.set(key, writing);
+    const pendingWrite: PendingWrite = { next: null, cancelBackoff: () => {} };
+    this.#pending.set(key, pendingWrite);
     let failures = 0;
     for (let report: NotificationReport | null = first; report !== null && !signal.aborted;) {
-      const isWritten = await this.#enqueue(this.#try.bind(this, report));
+      const isWritten = await this.#enqueue(this.#tryWrite.bind(this, report));
       failures = isWritten ? 0 : failures + 1;
-      if (!isWritten && writing.next === null) await this.#waitForRetry(writing, { key, failures });
-      report = writing.next ?? (isWritten ? null : report);
-      writing.next = null;
+      if (!isWritten && pendingWrite.next === null) await this.#waitForRetry(pendingWrite, { key, failures });
+      report = pendingWrite.next ?? (isWritten ? null : report);
+      pendingWrite.next = null;
     }
-    this.#writing.delete(key);
+    this.#pending.delete(key);
   }
 
-  async #try(report: NotificationReport): Promise<boolean> {
+  async #tryWrite(report: NotificationReport): Promise<boolean> {
     const { statuses, log, signal } = this.#options;
     try {
       await statuses.write(report, signal);
-      await this.#warn(report);
+      await this.#writeWarnings(report);
       return true;
     } catch (error) {
       log.warn({ error, notification: report.notification }, "the Notification's status could not be written; retrying");
@@ -103,15 +103,15 @@ export class Reporter {
   }
 
   /** Waits until the retry is due, a newer report arrives, or the term ends. */
-  async #waitForRetry(writing: Writing, { key, failures }: { key: string; failures: number }): Promise<void> {
+  async #waitForRetry(pendingWrite: PendingWrite, { key, failures }: { key: string; failures: number }): Promise<void> {
     const { clock, signal } = this.#options;
     const superseded = new AbortController();
-    writing.endPause = () => superseded.abort();
-    const ms = backoffMs(failures, key, { minMs: statusRetryMinMs, maxMs: statusRetryMaxMs });
+    pendingWrite.cancelBackoff = () => superseded.abort();
+    const ms = computeBackoffMs(failures, key, { minMs: statusRetryMinMs, maxMs: statusRetryMaxMs });
     await pause({ clock, ms, signal: AbortSignal.any([signal, superseded.signal]) });
   }
 
-  async #warn({ notification, uid, problems, warnings = [], failing }: NotificationReport): Promise<void> {
+  async #writeWarnings({ notification, uid, problems, warnings = [], failing }: NotificationReport): Promise<void> {
     const problem = problems[0] ?? warnings[0];
     const warning = { notification, uid, type: "Warning" } as const;
     if (problem !== undefined)

@@ -9,13 +9,13 @@ import { KubernetesClient } from "../../kubernetes/client.ts";
 import { loadCredentials } from "../../kubernetes/credentials.ts";
 import { Lease } from "../../kubernetes/lease.ts";
 import type { Settings } from "../../settings/settings.ts";
-import { Health } from "../../telemetry/health.ts";
+import { HealthProbes } from "../../telemetry/health.ts";
 import type { Log } from "../../telemetry/log.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
-import { startHttpClient } from "../start-http-client.ts";
+import { createConfiguredHttpClient } from "../start-http-client.ts";
 import { awaitCluster } from "./await-cluster.ts";
-import { Term, type TermOptions } from "./term.ts";
-import { checkinAnnotation, leaseNameOf } from "../../kubernetes/lease-object.ts";
+import { LeaderTerm, type LeaderTermOptions } from "./leader-term.ts";
+import { checkinAnnotation, getLeaseName } from "../../kubernetes/lease-object.ts";
 
 export interface Signalman {
   /** "http://127.0.0.1:9090": /metrics, /healthz, /readyz. */
@@ -31,19 +31,19 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
   const clock = systemClock;
   const abort = new AbortController();
   const metrics = await createMetrics();
-  const health = new Health(settings.watcher ? undefined : []);
+  const health = new HealthProbes(settings.watcher ? undefined : []);
   let lease: Lease | null = null;
-  const http = startHttpClient(settings, () => lease?.assertHeld());
-  let term: Term | null = null;
+  const http = createConfiguredHttpClient(settings, () => lease?.assertHeld());
+  let term: LeaderTerm | null = null;
   let isStopping = false;
   const github = await startGitHub({
     settings,
     clock,
     log,
     metrics,
-    fetch: http.ownFetch,
-    guardedFetch: http.fetchTrusting,
-    ...hookHandlers(() => term),
+    fetch: http.unguardedFetch,
+    guardedFetch: http.createGuardedFetch,
+    ...createHookHandlers(() => term),
   });
   const server = await startServer({
     host: settings.host,
@@ -54,15 +54,15 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
     metrics,
     log,
   });
-  if (settings.watcher) void startWatching(await kubernetesOf(settings, clock));
+  if (settings.watcher) void startWatching(await connectKubernetes(settings, clock));
   return { opsUrl: server.opsUrl, appUrl: server.appUrl, stop };
 
   async function startWatching(kubernetes: KubernetesClient): Promise<void> {
     const { signal } = abort;
-    const place = leasePlaceOf(settings, kubernetes);
-    const cluster = await awaitCluster({ client: kubernetes, namespace: place.namespace, clock, health, log, signal });
+    const location = getLeaseLocation(settings, kubernetes);
+    const cluster = await awaitCluster({ client: kubernetes, namespace: location.namespace, clock, health, log, signal });
     if (cluster === null || isStopping) return;
-    const identity = identityOf(settings);
+    const identity = createHolderIdentity(settings);
     const instance = { name: settings.name, cluster, shard: settings.shardId };
     const options = { clock, log, metrics, health, kubernetes, github, http, instance, identity, settings };
     const elected = new Lease({
@@ -70,12 +70,12 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
       clock: steadyClock,
       dateMs: () => clock.now(),
       random: Math.random,
-      ...place,
+      ...location,
       identity,
       annotations: { [checkinAnnotation]: String(settings.agentCheckinIntervalMs) },
       onAcquired(held) {
         metrics.count("signalman_lease_transitions_total", {});
-        term = new Term({ ...options, lease: `${place.namespace}/${place.name}` }, held);
+        term = new LeaderTerm({ ...options, lease: `${location.namespace}/${location.name}` }, held);
         held.addEventListener("abort", () => {
           // A standby need not remember what the holder knew.
           term = null;
@@ -85,7 +85,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
       onProblem: (problem) => log.warn(problem, "a lease operation failed"),
     });
     lease = elected;
-    followLease(elected, options, signal);
+    trackLeaseHealth(elected, options, signal);
   }
 
   async function stop(): Promise<void> {
@@ -99,45 +99,45 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
 }
 
 /** Passes GitHub's webhooks to this replica's current term. A standby has no term. */
-function hookHandlers(term: () => Term | null): Pick<StartGitHubOptions, HookedUp> {
+function createHookHandlers(term: () => LeaderTerm | null): Pick<StartGitHubOptions, HookHandlerName> {
   return {
-    isWorking: () => term() !== null,
+    isLeader: () => term() !== null,
     onPushed: (repository, commits) => term()?.engine.feed({ kind: "pushed", repository, commits }),
     onInstalled: () => term()?.engine.feed({ kind: "installed" }),
     onRerequested: (repository, sha) => term()?.rerunChecks(repository, sha),
   };
 }
-type HookedUp = "isWorking" | "onPushed" | "onInstalled" | "onRerequested";
+type HookHandlerName = "isLeader" | "onPushed" | "onInstalled" | "onRerequested";
 
-async function kubernetesOf({ kubeconfig, kubeContext }: Settings, clock: Clock): Promise<KubernetesClient> {
+async function connectKubernetes({ kubeconfig, kubeContext }: Settings, clock: Clock): Promise<KubernetesClient> {
   return new KubernetesClient({ credentials: await loadCredentials(kubeconfig, clock, kubeContext), clock });
 }
 
 /** A restarted container can reuse the Pod's identity, because the previous one has exited. Outside a Pod that is unknown. */
-function identityOf({ podUid }: Settings): string {
+function createHolderIdentity({ podUid }: Settings): string {
   return `${hostname()}-${podUid || randomUUID()}`;
 }
 
 /** A standby is ready once it knows the Lease holder. It needs no caches until it takes the Lease. */
-function followLease(
+function trackLeaseHealth(
   lease: Lease,
-  { clock, health, metrics, instance: { shard } }: Omit<TermOptions, "lease">,
+  { clock, health, metrics, instance: { shard } }: Omit<LeaderTermOptions, "lease">,
   signal: AbortSignal,
 ): void {
   metrics.beforeScrape((set) => set("signalman_lease_held", { shard }, lease.isHeld ? 1 : 0), signal);
-  const look = () => {
+  const poll = () => {
     if (signal.aborted) return;
     if (!lease.isKnown) {
-      clock.wakeAt(clock.now() + 100, look);
+      clock.wakeAt(clock.now() + 100, poll);
       return;
     }
-    health.done("lease");
-    if (!lease.isHeld) health.done("caches");
+    health.markReady("lease");
+    if (!lease.isHeld) health.markReady("caches");
   };
-  look();
+  poll();
 }
 
-function leasePlaceOf({ namespace, shardId }: Settings, kubernetes: KubernetesClient): { namespace: string; name: string } {
-  const own = kubernetes.namespace === "default" ? "signalman" : kubernetes.namespace;
-  return { namespace: namespace || own, name: leaseNameOf(shardId) };
+function getLeaseLocation({ namespace, shardId }: Settings, kubernetes: KubernetesClient): { namespace: string; name: string } {
+  const ownNamespace = kubernetes.namespace === "default" ? "signalman" : kubernetes.namespace;
+  return { namespace: namespace || ownNamespace, name: getLeaseName(shardId) };
 }

@@ -1,19 +1,19 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
-import { followRule } from "../../core/delivery/stream/attachment.ts";
-import { beginOrphanhood } from "../../core/delivery/stream/orphanhood.ts";
+import { attachRule } from "../../core/delivery/stream/attachment.ts";
+import { markOrphaned } from "../../core/delivery/stream/orphan-state.ts";
 import { openStream } from "../../core/delivery/stream/state.ts";
-import { anyRepository } from "../../core/notification/resolving/repository-policy.ts";
+import { allowAnyRepository } from "../../core/notification/resolving/repository-policy.ts";
 import { newCoreState } from "../../core/state/core-state.ts";
 import { sampleRule } from "../../../test/support/samples/rollout.ts";
 import { sweepHistories } from "./sweep-histories.ts";
 
 test("sweeps each hour, and within half a minute after a history has lost its stream", async () => {
-  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   const rule = sampleRule("history");
   const stream = openStream(state.delivery, { ...rule, gitRepoNamespace: "team", gitRepoName: "shop", subject: "" });
-  followRule(stream, rule);
+  attachRule(stream, rule);
   const clock = new VirtualClock(0);
   const stopping = new AbortController();
   const sweeps: string[] = [];
@@ -25,7 +25,7 @@ test("sweeps each hour, and within half a minute after a history has lost its st
     while (clock.nextMs() <= seconds * 1_000 && clock.moveTo(clock.nextMs())) await nextTurn();
   };
   await passTo(3_700);
-  beginOrphanhood(stream, "unreported", clock.now());
+  markOrphaned(stream, "unreported", clock.now());
   await passTo(3_800);
   stopping.abort();
   await ended;

@@ -3,9 +3,9 @@ import { startWebhookReceiver } from "../../../simulator/faces/webhook-receiver.
 import { createReceiverWorld, type ReceiverWorld } from "../../../simulator/world/receiver.ts";
 import { runCommand } from "../../../test/repository/docs/run-command.ts";
 import { recipe } from "../../../test/support/samples/recipe.ts";
-import { check } from "../check.ts";
-import { render } from "../render.ts";
-import { send } from "../send.ts";
+import { checkCommand } from "../check.ts";
+import { renderCommand } from "../render.ts";
+import { sendCommand } from "../send.ts";
 
 let receiver: ReceiverWorld;
 let face: Awaited<ReturnType<typeof startWebhookReceiver>>;
@@ -23,17 +23,17 @@ function notification(changes: object = {}): string {
   return JSON.stringify({ apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata: { name: "issue" }, spec });
 }
 
-async function tried(command: typeof send, ...flags: string[]) {
+async function tried(command: typeof sendCommand, ...flags: string[]) {
   const { exitCode, stdout, stderr } = await runCommand(command, ["-", "--event=AppRecovered", ...flags], notification());
   const lines = stdout.replaceAll(face.url, "").replaceAll(/^### .*"issue"/gm, "###");
   return { exitCode, stderr, lines: lines.match(/^(#|POST|PATCH).*/gm)?.join(" · ") };
 }
 
-const sent = () => tried(send, "--allow-egress=127.0.0.0/8");
+const sent = () => tried(sendCommand, "--allow-egress=127.0.0.0/8");
 const opened = { kind: "status", status: 201, body: '{"number": 7}' } as const;
 
 test("render shows the first request and the follow-ups, with a placeholder for the answer", async () => {
-  expect((await tried(render)).lines).toBe(
+  expect((await tried(renderCommand)).lines).toBe(
     "### · POST /issues · ###, follow-up · PATCH /issues/remembered-number · ###, follow-up · POST /issues/remembered-number/comments",
   );
 });
@@ -68,7 +68,11 @@ test("send fails if the follow-up's path is wrong, and posts nothing more", asyn
 test("check tries a follow-up's body with the events that it is sent for", async () => {
   const body = "[{{#each pullRequests}}{{json title}}{{/each}}]";
   const checked = (when: string) =>
-    runCommand(check, ["-"], notification({ remember: { number: "answer.number" }, followUp: { requests: [{ when, body }] } }));
+    runCommand(
+      checkCommand,
+      ["-"],
+      notification({ remember: { number: "answer.number" }, followUp: { requests: [{ when, body }] } }),
+    );
   const { exitCode, stdout } = await checked("true");
   expect([exitCode, stdout]).toEqual([1, expect.stringMatching(/followUp.requests\[0\].body.*with two pull requests/s)]);
   expect((await checked("size(pullRequests) < 2")).exitCode).toBe(0);

@@ -3,20 +3,20 @@ import { startWebhookReceiver } from "../../../simulator/faces/webhook-receiver.
 import { createReceiverWorld } from "../../../simulator/world/receiver.ts";
 import { runCommand } from "../../../test/repository/docs/run-command.ts";
 import { type DoctorStage, useDoctorStage } from "../../../test/support/samples/doctor-stage.ts";
-import { send } from "../send.ts";
+import { sendCommand } from "../send.ts";
 
 const start = useDoctorStage();
 
 const file = `{ apiVersion: signalman.dev/v1alpha1, kind: Notification, metadata: { name: chat }, spec: { destinations: [
   { name: chat, webhook: { urlSecretRef: { name: chat, key: url } } }] } }`;
 
-/** Sends a trial that arrives, and returns what `send` says after that. */
+/** Sends a trial that arrives, and returns what `sendCommand` says after that. */
 async function afterDelivery(stage: DoctorStage, namespace: string, { isLabelled = true, output = "text" } = {}) {
   const receiver = await startWebhookReceiver(createReceiverWorld({ now: () => 0 }));
   onTestFinished(() => receiver.close());
   stage.secret(`${namespace}/chat`, { url: receiver.url }, { isLabelled });
   const args = ["-", "--event=GitRepoReady", "-n", namespace, "-o", output, "--allow-egress=127.0.0.0/8"];
-  const { exitCode, stdout, stderr } = await runCommand(send, args, file, { KUBECONFIG: stage.kubeconfig });
+  const { exitCode, stdout, stderr } = await runCommand(sendCommand, args, file, { KUBECONFIG: stage.kubeconfig });
   const [result, ...rest] = stderr.split("\n");
   expect([exitCode, result]).toEqual([0, expect.stringMatching(/was delivered$/)]);
   return { said: rest.join("\n"), stdout };

@@ -1,21 +1,21 @@
-import { project } from "../../core/fleet/project.ts";
-import { authorOf, type Rule } from "../../core/notification/rule.ts";
-import { secretNeedOf } from "../../core/state/secret-needs.ts";
+import { projectObject } from "../../core/fleet/project.ts";
+import { getRuleAuthor, type Rule } from "../../core/notification/rule.ts";
+import { getSecretNeed } from "../../core/state/secret-needs.ts";
 import { UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
 import { resources } from "../../kubernetes/resources.ts";
-import { type Call, messageOf } from "../command.ts";
+import { type CommandContext, getErrorMessage } from "../command.ts";
 import { chooseInstall } from "../doctor/choose-install.ts";
-import type { Finding } from "../doctor/finding.ts";
-import { Remedies } from "../doctor/remedies.ts";
-import { secretFindings } from "../doctor/secret-findings.ts";
+import type { DoctorFinding } from "../doctor/finding.ts";
+import { RemedyBuilder } from "../doctor/remedies.ts";
+import { findSecretProblems } from "../doctor/secret-findings.ts";
 
 /**
  * Returns a function that says why the installed Signalman could not use a rule's Secrets. `send` reads them with the user's
  * rights, and without the install's policy. There is nothing to say before the install. The function never rejects.
  */
-export function findingUnusableSecrets(call: Call): (rule: Rule) => Promise<readonly Finding[]> {
-  let sources: ReturnType<typeof readSources> | undefined;
-  const unchecked = (why: string): readonly Finding[] => [
+export function createSecretChecker(call: CommandContext): (rule: Rule) => Promise<readonly DoctorFinding[]> {
+  let context: ReturnType<typeof readCheckContext> | undefined;
+  const notCheckedFindings = (why: string): readonly DoctorFinding[] => [
     {
       severity: "notChecked",
       code: "NotChecked",
@@ -24,22 +24,22 @@ export function findingUnusableSecrets(call: Call): (rule: Rule) => Promise<read
     },
   ];
   return async (rule) => {
-    if (secretNeedOf(rule) === null) return [];
+    if (getSecretNeed(rule) === null) return [];
     try {
-      const { install, findings, isAmbiguous, ...others } = await (sources ??= readSources(call));
+      const { install, findings, isAmbiguous, ...others } = await (context ??= readCheckContext(call));
       if (isAmbiguous) return findings;
       if (install === forbidden)
-        return unchecked(
+        return notCheckedFindings(
           "you do not have permission to list Deployments. Apply the Notification and check its Delivering condition",
         );
-      return install === null ? [] : await secretFindings([{ rule, shownBy: [authorOf(rule)] }], { ...others, install });
+      return install === null ? [] : await findSecretProblems([{ rule, shownBy: [getRuleAuthor(rule)] }], { ...others, install });
     } catch (error) {
-      return unchecked(messageOf(error));
+      return notCheckedFindings(getErrorMessage(error));
     }
   };
 }
 
-async function readSources({ connections, settings, env, signal }: Call) {
+async function readCheckContext({ connections, settings, env, signal }: CommandContext) {
   const reader = new UserReader(await connections.kubernetes(), signal);
   const chosen = await chooseInstall(reader, settings.installNamespace);
   const kinds = [
@@ -49,9 +49,9 @@ async function readSources({ connections, settings, env, signal }: Call) {
   ] as const;
   const lists = (chosen.install === null || chosen.install === forbidden ? [] : kinds).map(async ([kind, resource]) => {
     const objects = await reader.list(resource);
-    return objects === forbidden ? [] : objects.flatMap((it) => project(it, { kind }) ?? []);
+    return objects === forbidden ? [] : objects.flatMap((it) => projectObject(it, { kind }) ?? []);
   });
   const records = (await Promise.all(lists)).flat();
   const [clusters, gitRepos] = [records.filter((it) => it.kind === "Cluster"), records.filter((it) => it.kind === "GitRepo")];
-  return { ...chosen, reader, clusters, gitRepos, remedies: new Remedies(settings, env) };
+  return { ...chosen, reader, clusters, gitRepos, remedies: new RemedyBuilder(settings, env) };
 }

@@ -2,9 +2,9 @@ import { z } from "zod";
 import { parse } from "yaml";
 import { hooksPath } from "../../hosts/github/start-github.ts";
 import type { Settings } from "../../settings/settings.ts";
-import { proposedName } from "./proposed-name.ts";
+import { proposeAppName } from "./proposed-name.ts";
 
-const appFile = z.object({
+const appFileSchema = z.object({
   name: z.string().optional(),
   description: z.string(),
   url: z.url(),
@@ -17,23 +17,23 @@ const appFile = z.object({
  * The webhook's address without a public URL. GitHub lists deliveries only for a webhook that is on, and Signalman reads that list
  * (hosts/github/missed-hooks.ts). Nobody can own a name below .invalid (RFC 2606), so nobody else gets the payloads.
  */
-const nowhere = "https://signalman.invalid";
+const placeholderUrl = "https://signalman.invalid";
 
 /**
  * The manifest of the App to register, with the permissions and events of app.yml
  * (https://docs.github.com/en/apps/sharing-github-apps/registering-a-github-app-from-a-manifest). Throws if `appYaml` is invalid.
  */
-export function appManifest(appYaml: string, settings: Settings, redirectUrl: string): Readonly<Record<string, unknown>> {
-  const { default_events, default_permissions, ...app } = appFile.parse(parse(appYaml));
+export function buildAppManifest(appYaml: string, settings: Settings, redirectUrl: string): Readonly<Record<string, unknown>> {
+  const { default_events, default_permissions, ...app } = appFileSchema.parse(parse(appYaml));
   const { appName, publicUrl, appExtras } = settings;
-  const name = appName || (app.name ?? proposedName(settings));
-  const isWriting = appExtras.includes("checks");
+  const name = appName || (app.name ?? proposeAppName(settings));
+  const writesChecks = appExtras.includes("checks");
   // "Re-run" on a check arrives as a check_run or check_suite event.
-  const events = [...(publicUrl === "" ? [] : default_events), ...(isWriting ? ["check_run", "check_suite"] : [])];
-  const permissions = { ...default_permissions, ...(isWriting && { checks: "write" }) };
+  const events = [...(publicUrl === "" ? [] : default_events), ...(writesChecks ? ["check_run", "check_suite"] : [])];
+  const permissions = { ...default_permissions, ...(writesChecks && { checks: "write" }) };
   const hook =
     events.length === 0
       ? { hook_attributes: { url: app.url, active: false } }
-      : { hook_attributes: { url: `${publicUrl || nowhere}${hooksPath}`, active: true }, default_events: events };
+      : { hook_attributes: { url: `${publicUrl || placeholderUrl}${hooksPath}`, active: true }, default_events: events };
   return { ...app, default_permissions: permissions, name, redirect_url: redirectUrl, ...hook };
 }

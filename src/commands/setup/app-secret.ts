@@ -1,13 +1,13 @@
-import { shellCommand } from "../../core/text/shell-command.ts";
+import { buildShellCommand } from "../../core/text/shell-command.ts";
 import type { RegisteredApp } from "../../hosts/github/convert-manifest.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { KubernetesError, hasStatus } from "../../kubernetes/kubernetes-error.ts";
-import { tryList } from "../../kubernetes/list-each.ts";
-import { resourcePath } from "../../kubernetes/resource-path.ts";
+import { probeList } from "../../kubernetes/list-each.ts";
+import { toResourcePath } from "../../kubernetes/resource-path.ts";
 import { resources } from "../../kubernetes/resources.ts";
 
 /** The Secret that deploy/signalman.yaml reads; its keys are variables of `run`. */
-export const secretName = "signalman-github-app";
+export const appSecretName = "signalman-github-app";
 
 /** The Secret with an App's keys, which is created once and never overwritten: another App's keys may be in use. */
 export class AppSecret {
@@ -21,7 +21,7 @@ export class AppSecret {
   constructor(client: KubernetesClient, namespace: string) {
     this.#client = client;
     this.namespace = namespace;
-    this.name = `${namespace}/${secretName}`;
+    this.name = `${namespace}/${appSecretName}`;
   }
 
   /**
@@ -37,8 +37,8 @@ export class AppSecret {
         await dryRun();
       });
     } catch (error) {
-      const refusal = this.#refusal(error);
-      throw refusal === "" ? error : new Error(refusal, { cause: error });
+      const explanation = this.#explainError(error);
+      throw explanation === "" ? error : new Error(explanation, { cause: error });
     }
   }
 
@@ -46,8 +46,8 @@ export class AppSecret {
   async #createNamespace(signal: AbortSignal): Promise<boolean> {
     const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: this.namespace } };
     try {
-      await tryList(this.#client, resources.gitRepos, signal);
-      await this.#client.create(resourcePath(resources.namespaces, {}), namespace, { signal });
+      await probeList(this.#client, resources.gitRepos, signal);
+      await this.#client.create(toResourcePath(resources.namespaces, {}), namespace, { signal });
       return true;
     } catch (error) {
       if (hasStatus(error, 403) || hasStatus(error, 404)) return false;
@@ -63,7 +63,7 @@ export class AppSecret {
       await this.#create({ ...keys, ...variables }, { signal: new AbortController().signal, query: {} });
     } catch (error) {
       if (hasStatus(error, 409) && this.#mayBeStored) return;
-      this.#mayBeStored ||= error instanceof KubernetesError && error.isUnknown;
+      this.#mayBeStored ||= error instanceof KubernetesError && error.isOutcomeUnknown;
       throw error;
     }
   }
@@ -79,21 +79,21 @@ export class AppSecret {
       apiVersion: "v1",
       kind: "Secret",
       type: "Opaque",
-      metadata: { name: secretName, namespace, labels },
+      metadata: { name: appSecretName, namespace, labels },
       data: Object.fromEntries(data) as Record<string, string>,
     };
-    await this.#client.create(resourcePath(resources.secrets, { namespace }), secret, options);
+    await this.#client.create(toResourcePath(resources.secrets, { namespace }), secret, options);
   }
 
   /** The message for an error that concerns the Secret; "" for other errors. */
-  #refusal(error: unknown): string {
+  #explainError(error: unknown): string {
     const { namespace } = this;
     const status = error instanceof KubernetesError ? error.status : 0;
     if (status === 409) {
-      const remove = shellCommand(["kubectl", "delete", "secret", secretName, { "-n": namespace }]);
+      const remove = buildShellCommand(["kubectl", "delete", "secret", appSecretName, { "-n": namespace }]);
       return `Secret ${this.name} already exists, and its keys may be in use. Keep it, or remove it first: ${remove}`;
     }
-    const create = shellCommand(["kubectl", "create", "namespace", namespace]);
+    const create = buildShellCommand(["kubectl", "create", "namespace", namespace]);
     if (status === 404)
       return `namespace ${namespace} does not exist. If the Fleet controllers run in this cluster, create it: ${create}`;
     if (status === 403)

@@ -1,7 +1,7 @@
 import { escapeHtml } from "./escape-html.ts";
 
 /** A page of `setup`. It has no scripts and no external resources. */
-export interface Page {
+export interface SetupPage {
   readonly status: number;
   readonly title: string;
   /** HTML. */
@@ -11,7 +11,7 @@ export interface Page {
 }
 
 /** The page with the form that posts the manifest to `registerUrl`. Only a browser that is logged in to GitHub can post it. */
-export function startPage(registerUrl: string, manifest: Readonly<Record<string, unknown>>): Page {
+export function buildStartPage(registerUrl: string, manifest: Readonly<Record<string, unknown>>): SetupPage {
   const permissions = Object.entries(manifest["default_permissions"] as Readonly<Record<string, string>>);
   const rows = permissions.map(([name, level]) => `<li>${escapeHtml(name)}: ${escapeHtml(level)}</li>`);
   const { host } = new URL(registerUrl);
@@ -26,7 +26,7 @@ export function startPage(registerUrl: string, manifest: Readonly<Record<string,
   };
 }
 
-export function donePage({ name, installUrl }: { readonly name: string; readonly installUrl: string }): Page {
+export function buildDonePage({ name, installUrl }: { readonly name: string; readonly installUrl: string }): SetupPage {
   return {
     status: 200,
     title: `${name} is registered, and its keys are stored`,
@@ -35,23 +35,23 @@ export function donePage({ name, installUrl }: { readonly name: string; readonly
 }
 
 /** `text` is what went wrong, in one sentence or two. */
-export function refusalPage(status: number, text: string): Page {
+export function buildErrorPage(status: number, text: string): SetupPage {
   return { status, title: "Setup failed", body: `<p>${escapeHtml(text)}</p>` };
 }
 
 /** The page after an error that may pass. */
-export function retryPage(trouble: string): Page {
-  const body = `<p>${escapeHtml(trouble)}</p><p>Keep this page open. It retries every few seconds.</p>`;
+export function buildRetryPage(problem: string): SetupPage {
+  const body = `<p>${escapeHtml(problem)}</p><p>Keep this page open. It retries every few seconds.</p>`;
   return { status: 503, title: "Setup is not complete yet", body, reloads: true };
 }
 
 /** A reload may come while the last try still runs. If that try fails, only this page is left to ask again. */
-export const busyPage: Page = {
-  ...refusalPage(409, "A registration is already being processed. See the terminal for the result."),
+export const busyPage: SetupPage = {
+  ...buildErrorPage(409, "A registration is already being processed. See the terminal for the result."),
   reloads: true,
 };
 
-export function htmlOf({ title, body, reloads }: Page): string {
+export function renderSetupPage({ title, body, reloads }: SetupPage): string {
   const refresh = reloads === true ? '<meta http-equiv="refresh" content="3">' : "";
   const head = `<meta charset="utf-8">${refresh}<title>${escapeHtml(title)}</title>`;
   return `<!DOCTYPE html><html lang="en"><head>${head}</head><body><h1>${escapeHtml(title)}</h1>${body}</body></html>\n`;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { proposedName } from "./proposed-name.ts";
+import { proposeAppName } from "./proposed-name.ts";
 
 test.each([
   ["acme", "", /^Signalman acme$/],
@@ -9,10 +9,10 @@ test.each([
   ["acme", "p".repeat(40), /^Signalman acme p{12} [0-9a-f]{6}$/],
   ["", "prod", /^Signalman prod [0-9a-f]{6}$/],
 ])("the organization %j and the installation %j give a name that fits", (organization, name, expected) => {
-  expect(proposedName({ organization, name })).toMatch(expected);
+  expect(proposeAppName({ organization, name })).toMatch(expected);
 });
 
 test("names that are cut at the same place still differ", () => {
   const organization = "a".repeat(39);
-  expect(proposedName({ organization, name: "prod" })).not.toBe(proposedName({ organization, name: "test" }));
+  expect(proposeAppName({ organization, name: "prod" })).not.toBe(proposeAppName({ organization, name: "test" }));
 });

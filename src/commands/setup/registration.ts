@@ -1,10 +1,10 @@
 import { randomBytes, timingSafeEqual } from "node:crypto";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
-import { closed, listen, urlOf } from "../../http/listening.ts";
-import { busyPage, htmlOf, type Page, refusalPage, startPage } from "./pages.ts";
+import { closeServer, listen, getServerUrl } from "../../http/listening.ts";
+import { busyPage, renderSetupPage, type SetupPage, buildErrorPage, buildStartPage } from "./pages.ts";
 
-export interface Completion {
-  readonly page: Page;
+export interface RegistrationResult {
+  readonly page: SetupPage;
   readonly outcome: "done" | "failed" | "again";
 }
 
@@ -18,13 +18,13 @@ export interface RegistrationOptions {
   readonly port: number;
   /** GitHub's page on which Apps are registered. */
   readonly gitHubPage: string;
-  readonly manifestFor: (redirectUrl: string) => Readonly<Record<string, unknown>>;
+  readonly buildManifest: (redirectUrl: string) => Readonly<Record<string, unknown>>;
   /** Called with the URL of the start page, once the server listens. */
   readonly onReady: (url: string) => void;
   /** Called with GitHub's code, and after "again" once more for each reload. The returned page is shown. */
-  readonly complete: (code: string) => Promise<Completion>;
+  readonly complete: (code: string) => Promise<RegistrationResult>;
   /** Called if the user cancels while `complete` runs. It still runs to its end. */
-  readonly onTooLate: () => void;
+  readonly onLateCancel: () => void;
 }
 
 /**
@@ -37,29 +37,29 @@ export interface RegistrationOptions {
  * - Requests with another host name are refused (DNS rebinding).
  * - Only one code is accepted.
  */
-export async function registration(options: RegistrationOptions, { cancelled, expired }: Signals): Promise<boolean> {
+export async function runRegistration(options: RegistrationOptions, { cancelled, expired }: Signals): Promise<boolean> {
   const ended = Promise.withResolvers<boolean>();
   const [state, secretPath] = [randomBytes(32).toString("base64url"), `/${randomBytes(16).toString("base64url")}`];
   let base = "";
-  let [taken, isCompleting] = ["", false];
-  const pageFor = async (request: IncomingMessage): Promise<Page> => {
+  let [acceptedCode, isCompleting] = ["", false];
+  const handleRequest = async (request: IncomingMessage): Promise<SetupPage> => {
     const url = URL.parse(request.url ?? "", base);
-    if (request.headers.host !== new URL(base).host) return refusalPage(421, `Wrong host name. Use ${base}.`);
-    if (request.method !== "GET" || url === null) return refusalPage(405, "Only GET requests are allowed.");
+    if (request.headers.host !== new URL(base).host) return buildErrorPage(421, `Wrong host name. Use ${base}.`);
+    if (request.method !== "GET" || url === null) return buildErrorPage(405, "Only GET requests are allowed.");
     if (url.pathname === secretPath)
-      return startPage(`${options.gitHubPage}?state=${state}`, options.manifestFor(`${base}/registered`));
-    if (url.pathname !== "/registered") return refusalPage(404, "Open the URL shown in the terminal.");
+      return buildStartPage(`${options.gitHubPage}?state=${state}`, options.buildManifest(`${base}/registered`));
+    if (url.pathname !== "/registered") return buildErrorPage(404, "Open the URL shown in the terminal.");
     const code = url.searchParams.get("code") ?? "";
-    if (!isSame(url.searchParams.get("state") ?? "", state)) {
-      return refusalPage(
+    if (!isTimingSafeEqual(url.searchParams.get("state") ?? "", state)) {
+      return buildErrorPage(
         403,
         "This request does not belong to the running setup. Start again from the URL shown in the terminal.",
       );
     }
     if (!/^[\w-]{1,200}$/.test(code))
-      return refusalPage(400, "GitHub sent no code. Start again from the URL shown in the terminal.");
-    if (isCompleting || (taken !== "" && taken !== code)) return busyPage;
-    [taken, isCompleting] = [code, true];
+      return buildErrorPage(400, "GitHub sent no code. Start again from the URL shown in the terminal.");
+    if (isCompleting || (acceptedCode !== "" && acceptedCode !== code)) return busyPage;
+    [acceptedCode, isCompleting] = [code, true];
     const { page, outcome } = await options.complete(code);
     if (outcome === "again" && !cancelled.aborted) isCompleting = false;
     else ended.resolve(outcome === "done");
@@ -67,12 +67,12 @@ export async function registration(options: RegistrationOptions, { cancelled, ex
   };
   const server = createServer((request, response) => {
     request.resume();
-    pageFor(request).then((page) => answer(response, { page, gitHubPage: options.gitHubPage }), ended.reject);
+    handleRequest(request).then((page) => sendPage(response, { page, gitHubPage: options.gitHubPage }), ended.reject);
   });
   const onAbort = () => {
     const { reason } = (cancelled.aborted ? cancelled : expired) as { reason: unknown };
-    if (taken === "") ended.reject(reason instanceof Error ? reason : new Error("ended"));
-    else if (cancelled.aborted && isCompleting) options.onTooLate();
+    if (acceptedCode === "") ended.reject(reason instanceof Error ? reason : new Error("ended"));
+    else if (cancelled.aborted && isCompleting) options.onLateCancel();
     else if (cancelled.aborted) ended.resolve(false);
   };
   await listen(server, { host: "127.0.0.1", port: options.port }).catch((error: unknown) => {
@@ -81,7 +81,7 @@ export async function registration(options: RegistrationOptions, { cancelled, ex
       cause: error,
     });
   });
-  base = urlOf(server);
+  base = getServerUrl(server);
   for (const it of [cancelled, expired]) it.addEventListener("abort", onAbort, { once: true });
   try {
     if (cancelled.aborted) onAbort();
@@ -89,15 +89,15 @@ export async function registration(options: RegistrationOptions, { cancelled, ex
     return await ended.promise;
   } finally {
     for (const it of [cancelled, expired]) it.removeEventListener("abort", onAbort);
-    await closed(server);
+    await closeServer(server);
   }
 }
 
-function isSame(one: string, other: string): boolean {
+function isTimingSafeEqual(one: string, other: string): boolean {
   return Buffer.byteLength(one) === Buffer.byteLength(other) && timingSafeEqual(Buffer.from(one), Buffer.from(other));
 }
 
-function answer(response: ServerResponse, { page, gitHubPage }: { page: Page; gitHubPage: string }): void {
+function sendPage(response: ServerResponse, { page, gitHubPage }: { page: SetupPage; gitHubPage: string }): void {
   // `form-action` also applies to redirects after the form, and GitHub redirects back here.
   const policy = `default-src 'none'; form-action 'self' ${new URL(gitHubPage).origin}; frame-ancestors 'none'; base-uri 'none'`;
   response.writeHead(page.status, {
@@ -107,5 +107,5 @@ function answer(response: ServerResponse, { page, gitHubPage }: { page: Page; gi
     "referrer-policy": "no-referrer",
     "x-content-type-options": "nosniff",
   });
-  response.end(htmlOf(page));
+  response.end(renderSetupPage(page));
 }

@@ -34,7 +34,7 @@ test("a version that runs on some clusters only is not given as that of all", ()
 
 test("Fleet's present count says that it counts ready clusters", () => {
   const counts = new Map([["fleet-default/shop", { ready: 1, total: 3, isReadyOn: new Map() }]]);
-  const asked = { view, present: { counts, silent: [] } };
+  const asked = { view, present: { counts, stoppedWriters: [] } };
   expect(columnsOf(askHistory("status", [sampleHistory()], asked), "READY")).toEqual(["1/3"]);
   expect(askHistory("status", [sampleHistory()], { ...asked, pullRequest: 2 }).text()).toContain("1/3 clusters ready");
 });

@@ -4,8 +4,8 @@ import { historyTerminal } from "../../../test/support/samples/history-terminal.
 import { sampleCommit, sampleHistory, samplePastRollout } from "../../../test/support/samples/rollout-history.ts";
 import { stagedNowMs } from "../../../test/support/samples/staged-histories.ts";
 import type { RolloutHistory } from "../../core/history/rollout-history.ts";
-import { history } from "../history.ts";
-import { status } from "../status.ts";
+import { historyCommand } from "../history.ts";
+import { statusCommand } from "../status.ts";
 
 const options = { nowMs: 0, namespace: "fleet-default" };
 const forbidden = { kind: "status", code: 403, reason: "Forbidden", message: "forbidden" } as const;
@@ -25,10 +25,10 @@ describe("whether run is running", () => {
   test("every answer begins with the time when it was last seen", async () => {
     const { shown, run } = await terminal([written("shop", "signalman")], { signalman: 480 });
     const top = /^Signalman was last seen at 2026-11-02 22:22:00 UTC, 8 min ago\. The data below is from that\s+time/;
-    expect(await shown(status)).toMatch(top);
-    expect(await shown(status, "--pull-request=1")).toMatch(top);
-    expect(await shown(history, "shop")).toMatch(top);
-    expect(JSON.parse((await run(status, "-ojson")).stdout)).toMatchObject({
+    expect(await shown(statusCommand)).toMatch(top);
+    expect(await shown(statusCommand, "--pull-request=1")).toMatch(top);
+    expect(await shown(historyCommand, "shop")).toMatch(top);
+    expect(JSON.parse((await run(statusCommand, "-ojson")).stdout)).toMatchObject({
       notRunning: [{ lease: "fleet-default/signalman", lastSeenTime: "2026-11-02T22:22:00.000Z" }],
     });
   });
@@ -47,13 +47,13 @@ describe("whether run is running", () => {
     ["a retired shard's removed GitRepo needs no writer", [removed], { signalman: 1 }, /^APP/],
   ])("%s", async (_, others, leases, top) => {
     const { shown } = await terminal([written("shop", "signalman"), ...others], leases);
-    expect(await shown(status)).toMatch(top);
+    expect(await shown(statusCommand)).toMatch(top);
   });
 
   test("a reader who may not get the Lease is told so, and still gets the answer", async () => {
     const { run, api } = await terminal([written("shop", "signalman")], { signalman: 1 });
     api.faults.add({ fault: forbidden, when: (it) => it.kind?.plural === "leases" });
-    expect(await run(status)).toEqual({
+    expect(await run(statusCommand)).toEqual({
       exitCode: 0,
       stdout: expect.stringMatching(/^APP/) as string,
       stderr: expect.stringMatching(/cannot check whether Signalman is running.*\n.*signalman-lease-reader/) as string,
@@ -71,7 +71,7 @@ test.each([
   const inFleet = { commit: sampleCommit(3), webhookCommit, lastWebhookTime, readyClusters: 3, desiredReadyClusters: 3 };
   const created = objects.create(kinds.gitRepo, { metadata: { name: "shop" } }, options);
   objects.replace(kinds.gitRepo, { ...created, status: inFleet }, { ...options, subresource: "status" });
-  expect((await shown(status)).includes("behind Fleet")).toBe(isMentioned);
+  expect((await shown(statusCommand)).includes("behind Fleet")).toBe(isMentioned);
 });
 
 test.each([
@@ -84,7 +84,7 @@ test.each([
   const { objects, shown } = await historyTerminal([sampleHistory({ rollouts })]);
   objects.create(kinds.gitRepo, { metadata: { name: "shop" }, spec }, options);
   for (const format of ["-owide", "-ojson"])
-    expect((await shown(status, format)).includes("are set, so Fleet deploys the branch")).toBe(isIgnored);
+    expect((await shown(statusCommand, format)).includes("are set, so Fleet deploys the branch")).toBe(isIgnored);
 });
 
 const staged = [
@@ -107,7 +107,7 @@ async function withFleet(histories: readonly RolloutHistory[], readyClusters: nu
   const gitRepo = started.objects.create(kinds.gitRepo, { metadata: { name: "shop" } }, options);
   started.objects.replace(kinds.gitRepo, { ...gitRepo, status: { ...counted, ...more } }, { ...options, subresource: "status" });
   const states = async (...args: string[]) =>
-    [...(await started.shown(status, "-o", "wide", ...args)).matchAll(/ago +(.*?) +Change/g)].map((it) =>
+    [...(await started.shown(statusCommand, "-o", "wide", ...args)).matchAll(/ago +(.*?) +Change/g)].map((it) =>
       it[1]?.replaceAll(/ +/g, " "),
     );
   return { ...started, states };
@@ -156,7 +156,7 @@ describe("what runs on a cluster", () => {
       sampleHistory({ gitRepo: "pay", rollouts, clusters: [{ name: "berlin" }] }),
       sampleHistory({ gitRepo: "earlier" }),
     ]);
-    expect(await shown(status, "berlin")).toMatchInlineSnapshot(`
+    expect(await shown(statusCommand, "berlin")).toMatchInlineSnapshot(`
       "Apps on cluster berlin:
       APP   RUNNING  STATE            TITLE
       pay   512572f  failed           Change 3 (#3)
@@ -166,7 +166,7 @@ describe("what runs on a cluster", () => {
         berlin was excluded and may be running an older commit
       Some apps may be missing: the cluster list is incomplete for 1 stage."
     `);
-    expect(await shown(status, "--cluster=berln")).toMatchInlineSnapshot(`
+    expect(await shown(statusCommand, "--cluster=berln")).toMatchInlineSnapshot(`
       "signalman status: no history includes the cluster berln. Did you mean berlin?
       exit 1"
     `);

@@ -4,21 +4,21 @@ export const textColumns: ReadonlySet<string> = new Set(["AUTHOR", "TITLE"]);
 
 export const versionColumn = "VERSION";
 /** Enough for `1.1.0 (set in values)`. */
-export const versionWidth = 22;
+export const versionColumnWidth = 22;
 /** Its sentences go on in the next line, so it must be the last column. */
 export const wrappedColumn = "DETAIL";
 
 /** Without room for these, only `-o wide` has them. The cells of any other column move below their rows. */
 export const minorColumns: ReadonlySet<string> = new Set([...textColumns, "DURATION", "CHANGES", "READY", "RUNNING", "SINCE"]);
 
-export const gap = 2;
+export const columnGap = 2;
 
 /** What a table gives up until it fits, in this order: columns, and the width that each keeps. With 0 it has no column. */
-const sacrifices: readonly Readonly<Record<string, number>>[] = [
+const shrinkSteps: readonly Readonly<Record<string, number>>[] = [
   { TITLE: 32, AUTHOR: 13, DETAIL: 40, VERSION: 25, APP: 32, GITREPO: 24, STAGE: 20, NAMESPACE: 20, FROM: 32 },
   { TITLE: 24, AUTHOR: 0, GATE: 0, DURATION: 0, DETAIL: 20 },
   {
-    VERSION: versionWidth,
+    VERSION: versionColumnWidth,
     APP: 24,
     GITREPO: 16,
     NAMESPACE: 13,
@@ -45,31 +45,31 @@ const sacrifices: readonly Readonly<Record<string, number>>[] = [
 ];
 
 /** Whether the cells of this column can be made to fit any width. */
-export function isElastic(name: string): boolean {
+export function isElasticColumn(name: string): boolean {
   return nameColumns.has(name) || textColumns.has(name) || name === wrappedColumn || name === versionColumn;
 }
 
-export function totalOf(widths: ReadonlyMap<string, number>): number {
-  return [...widths.values()].reduce((sum, it) => sum + (it === 0 ? 0 : it + gap), -gap);
+export function sumColumnWidths(widths: ReadonlyMap<string, number>): number {
+  return [...widths.values()].reduce((sum, it) => sum + (it === 0 ? 0 : it + columnGap), -columnGap);
 }
 
 /** The width of each column in a table of at most `width`, from the widths that would show everything. */
-export function columnWidths(wanted: ReadonlyMap<string, number>, width: number): ReadonlyMap<string, number> {
-  const widths = new Map(wanted);
-  const given: (readonly [name: string, before: number, after: number])[] = [];
-  for (const [name, after] of sacrifices.flatMap((it) => Object.entries(it))) {
-    if (totalOf(widths) <= width) break;
+export function fitColumnWidths(fullWidths: ReadonlyMap<string, number>, width: number): ReadonlyMap<string, number> {
+  const widths = new Map(fullWidths);
+  const appliedSteps: (readonly [name: string, before: number, after: number])[] = [];
+  for (const [name, after] of shrinkSteps.flatMap((it) => Object.entries(it))) {
+    if (sumColumnWidths(widths) <= width) break;
     const before = widths.get(name) ?? 0;
     if (before <= after) continue;
-    given.unshift([name, before, after]);
+    appliedSteps.unshift([name, before, after]);
     widths.set(name, after);
   }
   // The last sacrifice may have freed more than was needed, so the earlier ones are taken back as far as there is room.
-  for (const [name, before, after] of given) {
+  for (const [name, before, after] of appliedSteps) {
     if (widths.get(name) !== after) continue;
     widths.set(name, before);
-    const excess = Math.max(0, totalOf(widths) - width);
-    if (excess > 0) widths.set(name, after > 0 && isElastic(name) ? Math.max(after, before - excess) : after);
+    const excess = Math.max(0, sumColumnWidths(widths) - width);
+    if (excess > 0) widths.set(name, after > 0 && isElasticColumn(name) ? Math.max(after, before - excess) : after);
   }
   return widths;
 }

@@ -4,11 +4,11 @@ import { platformHistory } from "../../../test/support/samples/bundled-histories
 import { sampleFleetCounts } from "../../../test/support/samples/busy-weeks.ts";
 import { crowdedApps, oneCluster, threeStages } from "../../../test/support/samples/crowded-histories.ts";
 import { historyTerminal } from "../../../test/support/samples/history-terminal.ts";
-import { status } from "../status.ts";
-import { widthOf } from "./width.ts";
+import { statusCommand } from "../status.ts";
+import { getDisplayWidth } from "./width.ts";
 
-const present = { counts: sampleFleetCounts(threeStages), silent: [] };
-const widerThan = (width: number, text: string) => text.split("\n").filter((it) => widthOf(it) > width);
+const present = { counts: sampleFleetCounts(threeStages), stoppedWriters: [] };
+const widerThan = (width: number, text: string) => text.split("\n").filter((it) => getDisplayWidth(it) > width);
 
 describe.each([160, 100, 80, 45])("in %i columns", (width) => {
   const view = { width };
@@ -49,7 +49,7 @@ describe.each([160, 100, 80, 45])("in %i columns", (width) => {
 
 test("a pipe gets 100 columns, and -o wide everything", async () => {
   const { shown } = await historyTerminal(threeStages);
-  const [normal, wide] = [await shown(status), await shown(status, "-o", "wide")];
+  const [normal, wide] = [await shown(statusCommand), await shown(statusCommand, "-o", "wide")];
   expect(widerThan(100, normal)).toEqual([]);
   expect(normal).toContain("-o wide also shows RUNNING, AUTHOR.");
   expect(wide).toMatch(/^media-1-operator +dev +media-1-operator:1\.3\.0 +38ec477 /m);

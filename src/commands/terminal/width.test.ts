@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { cutEnd, cutNames, widthOf, wrap } from "./width.ts";
+import { truncateEnd, truncateNames, getDisplayWidth, wrapText } from "./width.ts";
 
 test.each([
   ["山田 太郎", 9],
@@ -10,13 +10,13 @@ test.each([
   ["👩‍👩‍👧", 2],
   ["🇵🇹👍🏽⚠️", 6],
 ])("%s takes %i cells", (text, cells) => {
-  expect(widthOf(text)).toBe(cells);
+  expect(getDisplayWidth(text)).toBe(cells);
 });
 
 test("a cut splits no character and no version", () => {
-  expect(cutEnd("配送日👩‍👩‍👧を表示", 10)).toBe("配送日👩‍👩‍👧…");
-  expect(cutEnd("Bump wiki to 1.20.3 today", 17)).toBe("Bump wiki to…");
-  expect(wrap("with wiki:1.20.3, Bump", 12)).toEqual(["with", "wiki:1.20.3,", "Bump"]);
+  expect(truncateEnd("配送日👩‍👩‍👧を表示", 10)).toBe("配送日👩‍👩‍👧…");
+  expect(truncateEnd("Bump wiki to 1.20.3 today", 17)).toBe("Bump wiki to…");
+  expect(wrapText("with wiki:1.20.3, Bump", 12)).toEqual(["with", "wiki:1.20.3,", "Bump"]);
 });
 
 test.each([
@@ -24,7 +24,7 @@ test.each([
   ["monitoring-exporter-eu", "monitoring-exporter-us"],
   ["monitoring-stack-eu-blackbox-exporter", "monitoring-stack-us-blackbox-exporter"],
 ])("%s and %s differ when they are cut", (...names) => {
-  const cut = [...cutNames(names, 10).values()];
+  const cut = [...truncateNames(names, 10).values()];
   expect(new Set(cut).size).toBe(2);
-  expect(cut.map(widthOf)).toEqual([10, 10]);
+  expect(cut.map(getDisplayWidth)).toEqual([10, 10]);
 });

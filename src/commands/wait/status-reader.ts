@@ -1,13 +1,13 @@
-import { deployedWithIn, isPassedText } from "../../core/released/status-words.ts";
-import { oneLine } from "../../core/text/one-line.ts";
-import { shortSha } from "../../core/message/sentences/names.ts";
+import { parseDeployedWith, isGatePassedText } from "../../core/released/status-texts.ts";
+import { toOneLine } from "../../core/text/one-line.ts";
+import { shortenSha } from "../../core/message/sentences/names.ts";
 import { SuccessorReader, type Successors } from "./successors.ts";
 import type { HostFailure, HostedRepository } from "../../ports/git-host.ts";
-import type { WaitingHost } from "./waiting-host.ts";
-import type { Successor } from "./what-is-left.ts";
+import type { WaitHost } from "./wait-host.ts";
+import type { Successor } from "./trace-change.ts";
 
 /** Identifies one commit status. */
-export interface StatusPlace {
+export interface StatusRef {
   readonly owner: string;
   readonly repository: string;
   readonly commit: string;
@@ -20,152 +20,159 @@ export interface StatusPlace {
  * The result of one poll:
  *
  * - shown: the status exists, on the commit or on a newer one that contains it.
- * - missing: the status does not exist; `others` are the commit's other contexts. `obstacle` says why newer commits could not be read.
+ * - missing: the status does not exist; `others` are the commit's other contexts. `readError` says why newer commits could not be
+ *   read.
  * - commitUnknown: the repository exists but does not have the commit (yet).
  * - later: a temporary failure, or a rate limit until `untilMs`.
  * - refused: a permanent error.
  */
-export type Look =
+export type PollResult =
   | { readonly kind: "shown"; readonly state: string; readonly description: string }
-  | { readonly kind: "missing"; readonly others: readonly string[]; readonly obstacle?: string }
+  | { readonly kind: "missing"; readonly others: readonly string[]; readonly readError?: string }
   | { readonly kind: "commitUnknown"; readonly host: string }
   | { readonly kind: "later"; readonly untilMs: number; readonly reason: string }
   | { readonly kind: "refused"; readonly reason: string };
 
-type Shown = Extract<Look, { kind: "shown" }>;
+type FoundStatus = Extract<PollResult, { kind: "shown" }>;
 
 /** Each newer commit costs a request in every poll. Of more than twice this number, the oldest and the newest are read. */
 const successorsReadMax = 15;
 
 /** Reads a commit's status. */
 export class StatusReader {
-  readonly #waiting: WaitingHost;
-  readonly #place: StatusPlace;
+  readonly #waitHost: WaitHost;
+  readonly #statusRef: StatusRef;
   /** The successors up to each head of a branch; null if that head does not contain the commit. */
-  readonly #upTo = new Map<string, Successors | null>();
-  readonly #newer: SuccessorReader;
+  readonly #successorsByHead = new Map<string, Successors | null>();
+  readonly #successorReader: SuccessorReader;
   /** Names that are not branches. They are not asked for again, because a 404 counts against the limit. */
   readonly #unknownBranches = new Set([""]);
 
-  constructor(waiting: WaitingHost, place: StatusPlace) {
-    this.#waiting = waiting;
-    this.#place = place;
+  constructor(waitHost: WaitHost, statusRef: StatusRef) {
+    this.#waitHost = waitHost;
+    this.#statusRef = statusRef;
     // The time matters only to the end of a rate limit.
-    this.#newer = new SuccessorReader(place.commit, (error) => waiting.host.failureOf(error, 0).kind === "refused");
+    this.#successorReader = new SuccessorReader(
+      statusRef.commit,
+      (error) => waitHost.host.classifyError(error, 0).kind === "refused",
+    );
   }
 
   /** Never throws. */
-  async look(now: number, signal: AbortSignal): Promise<Look> {
+  async poll(now: number, signal: AbortSignal): Promise<PollResult> {
     try {
       const hosted = await this.#open(signal);
-      const own = await this.#find(hosted, this.#place.commit);
+      const own = await this.#find(hosted, this.#statusRef.commit);
       if (own !== null) return own;
       const shared = await this.#findInNewer(hosted, now);
       // A status by app is written just before a newer commit's outcome, which is about other apps.
       const isOutcome = shared.kind === "shown" && shared.state !== "pending";
-      return (isOutcome ? await this.#find(hosted, this.#place.commit) : null) ?? shared;
+      return (isOutcome ? await this.#find(hosted, this.#statusRef.commit) : null) ?? shared;
     } catch (error) {
-      const failure = this.#waiting.host.failureOf(error, now);
+      const failure = this.#waitHost.host.classifyError(error, now);
       const isNotFound = failure.kind === "refused" && (failure.status === 404 || failure.only === "unknownCommit");
-      return isNotFound ? await this.#notFound(now, signal) : this.#lookOf(failure);
+      return isNotFound ? await this.#explainNotFound(now, signal) : this.#toPollResult(failure);
     }
   }
 
   async #open(signal: AbortSignal): Promise<HostedRepository> {
-    const { host, hostname } = this.#waiting;
-    return await host.open({ host: hostname, owner: this.#place.owner, name: this.#place.repository }, signal);
+    const { host, hostname } = this.#waitHost;
+    return await host.open({ host: hostname, owner: this.#statusRef.owner, name: this.#statusRef.repository }, signal);
   }
 
-  async #find({ statuses }: HostedRepository, commit: string): Promise<Shown | null> {
-    const found = await statuses.find(commit, this.#place.context);
-    return found && { kind: "shown", state: found.state, description: oneLine(found.description) };
+  async #find({ statuses }: HostedRepository, commit: string): Promise<FoundStatus | null> {
+    const found = await statuses.find(commit, this.#statusRef.context);
+    return found && { kind: "shown", state: found.state, description: toOneLine(found.description) };
   }
 
   /** Fleet deploys only the newest commit that a poll finds. A commit that it skipped shares the outcome of those that contain it. */
-  async #findInNewer(hosted: HostedRepository, now: number): Promise<Look> {
+  async #findInNewer(hosted: HostedRepository, now: number): Promise<PollResult> {
     const own = { kind: "missing" as const, others: [] as string[] };
-    for await (const { context } of hosted.statuses.list(this.#place.commit)) own.others.push(oneLine(context));
-    const successors = await this.#successors(hosted, now);
-    if (successors.kind === "unknown") return { ...own, obstacle: successors.reason };
+    for await (const { context } of hosted.statuses.list(this.#statusRef.commit)) own.others.push(toOneLine(context));
+    const successors = await this.#findSuccessors(hosted, now);
+    if (successors.kind === "unknown") return { ...own, readError: successors.reason };
     const { commits } = successors;
     const head = commits.at(-1);
     if (head?.content === "undone") return { kind: "shown", state: "failure", description: `Reverted by ${head.changedBy}` };
     const read = commits.filter((it) => it.content !== "undone");
-    let newest: Look = own;
+    let newest: PollResult = own;
     let hasFailed = false;
     for (const successor of new Set([...read.slice(0, successorsReadMax), ...read.slice(-successorsReadMax)])) {
       const { commit } = successor;
       const found = await this.#find(hosted, commit);
       if (found === null) continue;
       // The newer commit may have fixed this one.
-      if (isPassedText(found.description))
-        return { kind: "shown", state: "error", description: `Only the newer ${shortSha(commit)} passed this gate` };
-      const shared = { ...found, description: `${shortSha(commit)}, which contains this commit: ${found.description}` };
+      if (isGatePassedText(found.description))
+        return { kind: "shown", state: "error", description: `Only the newer ${shortenSha(commit)} passed this gate` };
+      const shared = { ...found, description: `${shortenSha(commit)}, which contains this commit: ${found.description}` };
       if (found.state === "success") {
-        const running = runningFor(found, commits) ?? successor;
-        if (running.content !== "undone") return objectionTo(running, hasFailed) ?? shared;
+        const running = findDeployedSuccessor(found, commits) ?? successor;
+        if (running.content !== "undone") return checkChangeSurvived(running, hasFailed) ?? shared;
       } else newest = shared;
       hasFailed ||= found.state === "failure";
     }
     return newest;
   }
 
-  async #successors({ git }: HostedRepository, now: number): Promise<Successors> {
-    const { commit } = this.#place;
-    const usual = await git.defaultBranch();
-    for (const branch of new Set([this.#place.branch, usual])) {
+  async #findSuccessors({ git }: HostedRepository, now: number): Promise<Successors> {
+    const { commit } = this.#statusRef;
+    const defaultBranch = await git.defaultBranch();
+    for (const branch of new Set([this.#statusRef.branch, defaultBranch])) {
       if (this.#unknownBranches.has(branch)) continue;
       try {
         const head = await git.branchHead(branch);
         if (head === commit) return { kind: "found", commits: [] };
-        if (!this.#upTo.has(head)) {
+        if (!this.#successorsByHead.has(head)) {
           const { relation } = await git.relation(commit, head);
-          this.#upTo.set(head, relation === "ahead" ? await this.#newer.upTo(head, git) : null);
+          this.#successorsByHead.set(head, relation === "ahead" ? await this.#successorReader.readUpTo(head, git) : null);
         }
-        const successors = this.#upTo.get(head);
+        const successors = this.#successorsByHead.get(head);
         if (successors) return successors;
       } catch (error) {
-        const failure = this.#waiting.host.failureOf(error, now);
+        const failure = this.#waitHost.host.classifyError(error, now);
         if (failure.kind !== "refused") throw error;
         if (failure.status === 403) return { kind: "unknown", reason: 'the token needs "contents: read"' };
-        if (branch !== usual) this.#unknownBranches.add(branch);
+        if (branch !== defaultBranch) this.#unknownBranches.add(branch);
       }
     }
-    return { kind: "unknown", reason: `it is not on ${this.#place.branch || usual}; specify its branch with --branch` };
+    return {
+      kind: "unknown",
+      reason: `it is not on ${this.#statusRef.branch || defaultBranch}; specify its branch with --branch`,
+    };
   }
 
   /** "Not found" can mean a missing commit, a missing repository, or a repository that the token cannot access. */
-  async #notFound(now: number, signal: AbortSignal): Promise<Look> {
-    const { host } = this.#waiting;
+  async #explainNotFound(now: number, signal: AbortSignal): Promise<PollResult> {
+    const { host } = this.#waitHost;
     try {
       await (await this.#open(signal)).check();
       return { kind: "commitUnknown", host: host.title };
     } catch (error) {
-      return this.#lookOf(host.failureOf(error, now));
+      return this.#toPollResult(host.classifyError(error, now));
     }
   }
 
-  #lookOf(failure: HostFailure): Look {
+  #toPollResult(failure: HostFailure): PollResult {
     const { reason } = failure;
     if (failure.kind === "limited") return { kind: "later", untilMs: failure.untilMs, reason };
     if (failure.kind === "lost") return { kind: "later", untilMs: 0, reason };
-    return { kind: "refused", reason: failure.kind === "refused" ? (this.#waiting.remedies[failure.status] ?? reason) : reason };
+    return { kind: "refused", reason: failure.kind === "refused" ? (this.#waitHost.remedies[failure.status] ?? reason) : reason };
   }
 }
 
 /** A success that reads "Deployed with 1d0c3e2" is that commit's, which may have less of the change. */
-function runningFor({ description }: Shown, commits: readonly Successor[]): Successor | undefined {
-  const named = deployedWithIn(description);
+function findDeployedSuccessor({ description }: FoundStatus, commits: readonly Successor[]): Successor | undefined {
+  const named = parseDeployedWith(description);
   return named === undefined ? undefined : (commits.find((it) => it.commit.startsWith(named)) ?? commits.at(-1));
 }
 
 /** Why a newer commit's success is none for the change; null if it is one. */
-function objectionTo({ commit, content, changedBy }: Successor, hasFailed: boolean): Shown | null {
+function checkChangeSurvived({ commit, content, changedBy }: Successor, hasFailed: boolean): FoundStatus | null {
   if (content === "unknown")
     return {
       kind: "shown",
       state: "error",
-      description: `Not confirmed: ${shortSha(commit)} is deployed, but may no longer contain this change`,
+      description: `Not confirmed: ${shortenSha(commit)} is deployed, but may no longer contain this change`,
     };
   return content === "partial" && hasFailed
     ? { kind: "shown", state: "failure", description: `Failed, then superseded by ${changedBy}` }

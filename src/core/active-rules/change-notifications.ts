@@ -1,69 +1,79 @@
-import { unpark } from "../delivery/sending/unpark.ts";
+import { unparkStreams } from "../delivery/sending/unpark.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
-import { repositoryKeyOf } from "../git/parse-repository.ts";
+import { parseRepositoryKey } from "../git/parse-repository.ts";
 import { limits } from "../limits.ts";
-import { familyNameOf } from "../notification/resolving/chains.ts";
-import { finalNamesOf } from "../notification/resolving/final-destinations.ts";
-import { findSelecting } from "../notification/resolving/find-selecting.ts";
+import { getFamilyName } from "../notification/resolving/chains.ts";
+import { getFinalNames } from "../notification/resolving/final-destinations.ts";
+import { findSelectingNotifications } from "../notification/resolving/find-selecting.ts";
 import { isPlatformNamespace } from "../notification/resolving/repository-policy.ts";
 import { resolveRules } from "../notification/resolving/resolve.ts";
-import { chooseSpecs, readCandidates, splitByValidity } from "../notification/resolving/spec-in-effect.ts";
-import { type NotificationIdentity, notificationsOf } from "../notification/rule.ts";
+import { selectEffectiveSpecs, readSpecCandidates, splitByValidity } from "../notification/resolving/spec-in-effect.ts";
+import { type NotificationIdentity, listRuleNotifications } from "../notification/rule.ts";
 import type { Notification } from "../notification/schema/notification.ts";
-import { touchClusters } from "../state/cluster-watch.ts";
+import { scheduleClusterCheck } from "../state/cluster-watch.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { keyOf } from "../state/notification-set.ts";
+import { getNotificationKey } from "../state/notification-set.ts";
 import { findContextOwners } from "./context-owners.ts";
-import { assumeAlerted } from "./former-receivers.ts";
-import { followAccounts, namesAccount } from "./git-accounts.ts";
+import { backfillAlertedReceivers } from "./previous-receivers.ts";
+import { updateGitAccounts, hasGitAccount } from "./git-accounts.ts";
 
 /** A Notification or ClusterNotification as the user wrote it, or its removal. */
 export type NotificationChange =
   | { readonly kind: "put"; readonly object: unknown }
   | { readonly kind: "remove"; readonly notification: NotificationIdentity };
 
-/** Records a change for `applyChanges`, which takes all changes of a step together. A Notification that was created again inherits nothing. */
-export function changeNotification(state: CoreState, change: NotificationChange, now: number): void {
+/**
+ * Records a change for `applyNotificationChanges`, which takes all changes of a step together. A Notification that was created
+ * again inherits nothing.
+ */
+export function recordNotificationChange(state: CoreState, change: NotificationChange, now: number): void {
   const { known, edited } = state.notifications;
-  const rememberedOf = (identity: NotificationIdentity) => {
+  const getCachedSpec = (identity: NotificationIdentity) => {
     // The earlier of two edits may be the last valid spec.
-    if (edited.has(keyOf(identity))) applyChanges(state, now);
-    return known.get(keyOf(identity))?.lastValid ?? null;
+    if (edited.has(getNotificationKey(identity))) applyNotificationChanges(state, now);
+    return known.get(getNotificationKey(identity))?.lastValid ?? null;
   };
-  const read = change.kind === "put" ? readCandidates(change.object, rememberedOf) : { identity: change.notification };
-  if (read.identity.name === "") return;
-  const key = keyOf(read.identity);
-  edited.set(key, read.identity);
-  if (!("uid" in read)) return void known.delete(key);
+  const candidates = change.kind === "put" ? readSpecCandidates(change.object, getCachedSpec) : { identity: change.notification };
+  if (candidates.identity.name === "") return;
+  const key = getNotificationKey(candidates.identity);
+  edited.set(key, candidates.identity);
+  if (!("uid" in candidates)) return void known.delete(key);
   const before = known.get(key);
-  const { reported = "", lastSentMs = 0 } = before?.uid === read.uid ? before : {};
-  known.set(key, { ...read, notification: null, lastValid: null, problems: [], reported, lastSentMs });
+  const { reported = "", lastSentMs = 0 } = before?.uid === candidates.uid ? before : {};
+  known.set(key, { ...candidates, notification: null, lastValid: null, problems: [], reported, lastSentMs });
 }
 
 /**
  * Resolves the rules again, and unparks the streams of the edited Notifications. No message is sent until its GitRepo is judged
  * again, because the stream has the old rule until then. Only if `isComplete` can an edit be checked against the other levels.
  */
-export function applyChanges(state: CoreState, now: number, isComplete = state.isSynced): void {
-  const { notifications, repositoryPolicy: policy, isOwnHost, ownSite, boardUrl, installation, knownGit } = state;
-  const { known, edited, workspaces, knownRules, resolution: former } = notifications;
-  if (state.isSynced && edited.size > 0) assumeAlerted(state, now);
-  for (const it of chooseSpecs([...known.values()], { isComplete })) {
+export function applyNotificationChanges(state: CoreState, now: number, isComplete = state.isSynced): void {
+  const { notifications, repositoryPolicy: policy, isOwnHost, ownHostUrls, boardUrl, installation, gitCaches } = state;
+  const { known, edited, workspaces, knownRules: ruleCache, resolution: previousResolution } = notifications;
+  if (state.isSynced && edited.size > 0) backfillAlertedReceivers(state, now);
+  for (const it of selectEffectiveSpecs([...known.values()], { isComplete })) {
     // An edit that has taken effect is final, as after a restart: a later change of another does not bring the previous spec back.
-    known.set(keyOf(it.identity), isComplete && it.problems.length === 0 ? { ...it, previous: it.current } : it);
+    known.set(getNotificationKey(it.identity), isComplete && it.problems.length === 0 ? { ...it, previous: it.current } : it);
   }
   const { valid, invalid } = splitByValidity([...known.values()]);
-  const access = { policy, isOwnHost, ownSite, boardUrl, installation, isWorkspace: (it: string) => workspaces.has(it) };
-  notifications.resolution = resolveRules(valid, { ...access, knownRules }, invalid);
-  const tenants = knownGit.tenants.join();
-  followAccounts(state, { valid, changed: [...edited.keys()].flatMap((it) => known.get(it)?.notification ?? []) }, now);
-  const [before, after] = [former.levels, notifications.resolution.levels];
+  const access = {
+    policy,
+    isOwnHost,
+    ownUrls: ownHostUrls,
+    boardUrl,
+    installation,
+    isWorkspace: (it: string) => workspaces.has(it),
+  };
+  notifications.resolution = resolveRules(valid, { ...access, ruleCache }, invalid);
+  const tenants = gitCaches.tenants.join();
+  updateGitAccounts(state, { valid, changed: [...edited.keys()].flatMap((it) => known.get(it)?.notification ?? []) }, now);
+  const [before, after] = [previousResolution.levels, notifications.resolution.levels];
   const changed = findDifferences(new Set(before.all), new Set(after.all));
   // A new namespace or a final gate reserves contexts, and an account reads the git history, also for GitRepos that it does not select.
-  const isFarReaching = (it: Notification) => finalNamesOf(it.spec).size > 0 || namesAccount(it);
+  const affectsAllGitRepos = (it: Notification) => getFinalNames(it.spec).size > 0 || hasGitAccount(it);
   const hasOtherNamespaces = findDifferences(before.namespaces, after.namespaces).some((it) => !workspaces.has(it));
-  if (hasOtherNamespaces || tenants !== knownGit.tenants.join() || changed.some(isFarReaching)) forgetAllRules(state);
-  else forgetRulesOf(state, changed);
+  if (hasOtherNamespaces || tenants !== gitCaches.tenants.join() || changed.some(affectsAllGitRepos)) invalidateAllRules(state);
+  else invalidateSelectedRules(state, changed);
   unparkEdited(state, now);
   edited.clear();
 }
@@ -74,59 +84,60 @@ function findDifferences<Item>(one: ReadonlySet<Item>, other: ReadonlySet<Item>)
 
 /** Call it when all Notifications are read. */
 export function completeNotifications(state: CoreState, now: number): void {
-  applyChanges(state, now, true);
-  forgetAllRules(state);
+  applyNotificationChanges(state, now, true);
+  invalidateAllRules(state);
   // This step is long enough without the first report.
   if (state.notifications.known.size > limits.firstReportsMax) state.reportAtMs = now + limits.firstReportsPauseMs;
 }
 
 /** Notes a namespace that has a Cluster or a GitRepo. Status contexts that name the namespace are then reserved for it. */
-export function noteWorkspace(state: CoreState, namespace: string): void {
+export function recordWorkspace(state: CoreState, namespace: string): void {
   const { workspaces } = state.notifications;
   if (workspaces.has(namespace) || isPlatformNamespace(namespace)) return;
   workspaces.add(namespace);
-  if (state.isSynced) forgetAllRules(state);
+  if (state.isSynced) invalidateAllRules(state);
 }
 
-function forgetAllRules(state: CoreState): void {
+function invalidateAllRules(state: CoreState): void {
   state.notifications.knownRules.clear();
   state.notifications.contextOwners.clear();
   state.delivery.undecided.clear();
-  state.clusterClaims.forget();
-  state.stagings.forget();
+  state.targetMatcher.clear();
+  state.stageResolvers.clear();
   state.checksAllForOrphans = true;
-  touchClusters(state);
-  for (const { uid } of state.inventory.gitRepos()) state.toJudge.add(uid);
+  scheduleClusterCheck(state);
+  for (const { uid } of state.inventory.gitRepos()) state.toEvaluate.add(uid);
 }
 
 /** Schedules a new verdict for the GitRepos that these levels select, and for those that compete with them for a context. */
-function forgetRulesOf(state: CoreState, levels: readonly Notification[]): void {
-  const { notifications, inventory, delivery, toJudge } = state;
-  const isSelected = (it: Parameters<typeof findSelecting>[1]) => findSelecting(levels, it).length > 0;
+function invalidateSelectedRules(state: CoreState, levels: readonly Notification[]): void {
+  const { notifications, inventory, delivery, toEvaluate } = state;
+  const isSelected = (it: Parameters<typeof findSelectingNotifications>[1]) => findSelectingNotifications(levels, it).length > 0;
   for (const [key, { gitRepo }] of notifications.knownRules) if (isSelected(gitRepo)) notifications.knownRules.delete(key);
   const selected = [...inventory.gitRepos()].filter(isSelected);
   const elsewhere = state.gitReposElsewhere.all().filter(isSelected);
   for (const { uid } of selected) {
-    state.stagings.forgetGitRepo(uid);
-    toJudge.add(uid);
+    state.stageResolvers.invalidate(uid);
+    toEvaluate.add(uid);
   }
-  for (const repository of new Set([...selected, ...elsewhere].map((it) => repositoryKeyOf(it.repo)))) {
+  for (const repository of new Set([...selected, ...elsewhere].map((it) => parseRepositoryKey(it.repo)))) {
     const [before, after] = [notifications.contextOwners.get(repository), findContextOwners(state, repository)];
     notifications.contextOwners.set(repository, after);
-    if (before?.size !== 0 || after.size > 0) for (const { uid } of state.gitRepos.of(repository)) toJudge.add(uid);
+    if (before?.size !== 0 || after.size > 0)
+      for (const { uid } of state.gitRepos.findByRepository(repository)) toEvaluate.add(uid);
   }
   // A Notification with the name of a ClusterNotification shows that one's problems, also for GitRepos that it does not select.
-  const isNamesake = ({ name }: NotificationIdentity) =>
-    notifications.known.has(keyOf({ kind: "ClusterNotification", namespace: "", name }));
-  const namespaces = new Set([...notifications.edited.values()].filter(isNamesake).map((it) => it.namespace));
+  const hasClusterWideName = ({ name }: NotificationIdentity) =>
+    notifications.known.has(getNotificationKey({ kind: "ClusterNotification", namespace: "", name }));
+  const namespaces = new Set([...notifications.edited.values()].filter(hasClusterWideName).map((it) => it.namespace));
   for (const uid of [...notifications.conflicts.keys(), ...notifications.warnings.keys()])
-    if (namespaces.has(inventory.view(uid)?.gitRepo.namespace ?? "")) toJudge.add(uid);
+    if (namespaces.has(inventory.view(uid)?.gitRepo.namespace ?? "")) toEvaluate.add(uid);
   for (const [key, { identity }] of delivery.undecided) {
     const gitRepo = inventory.gitRepo(identity.gitRepoNamespace, identity.gitRepoName);
     if (gitRepo === null || isSelected(gitRepo)) delivery.undecided.delete(key);
   }
   state.checksAllForOrphans = true;
-  touchClusters(state);
+  scheduleClusterCheck(state);
 }
 
 /** Unparks the streams of the edited Notifications' families, and those whose last rule has an edited level. */
@@ -134,12 +145,12 @@ function unparkEdited({ notifications: { known, edited }, delivery }: CoreState,
   const families = new Set(
     [...edited].map(([key, identity]) => {
       const notification = known.get(key)?.notification;
-      return keyOf({ ...identity, name: notification ? familyNameOf(notification) : identity.name });
+      return getNotificationKey({ ...identity, name: notification ? getFamilyName(notification) : identity.name });
     }),
   );
-  const isConcerned = ({ identity: { notification, gitRepoNamespace: namespace }, rule }: StreamState) =>
-    families.has(keyOf(notification)) ||
-    families.has(keyOf({ kind: "Notification", namespace, name: notification.name })) ||
-    (rule !== null && notificationsOf(rule).some((it) => edited.has(keyOf(it))));
-  unpark(delivery, isConcerned, now);
+  const isAffected = ({ identity: { notification, gitRepoNamespace: namespace }, rule }: StreamState) =>
+    families.has(getNotificationKey(notification)) ||
+    families.has(getNotificationKey({ kind: "Notification", namespace, name: notification.name })) ||
+    (rule !== null && listRuleNotifications(rule).some((it) => edited.has(getNotificationKey(it))));
+  unparkStreams(delivery, isAffected, now);
 }

@@ -3,8 +3,8 @@ import { parse } from "yaml";
 import { notification } from "../../../test/modules/notifications/make-notification.ts";
 import { sampleGitRepo } from "../../../test/support/samples/rollout.ts";
 import { newCoreState } from "../state/core-state.ts";
-import { anyRepository } from "../notification/resolving/repository-policy.ts";
-import { rulesOf } from "./notifications.ts";
+import { allowAnyRepository } from "../notification/resolving/repository-policy.ts";
+import { resolveGitRepoRules } from "./notifications.ts";
 import { stepUnsynced } from "../../../test/support/samples/step-unsynced.ts";
 import { step } from "../step.ts";
 
@@ -13,7 +13,7 @@ const repo = "https://github.com/acme/app";
 type GitRepos = readonly Parameters<typeof sampleGitRepo>[0][];
 
 function resolved(commitStatus: string, gitRepos: GitRepos) {
-  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   const spec = `destinations: [{ name: status, github: { commitStatus: ${commitStatus} } }]`;
   const { kind, ...metadata } = notification(spec).identity;
   const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec: parse(spec) as unknown };
@@ -27,7 +27,7 @@ function resolved(commitStatus: string, gitRepos: GitRepos) {
 function settled(commitStatus: string, gitRepos: GitRepos) {
   const { state, records } = resolved(commitStatus, gitRepos);
   return records.map((it) => {
-    const rules = rulesOf(state, it).map(({ destination }) => destination);
+    const rules = resolveGitRepoRules(state, it).map(({ destination }) => destination);
     const problems = (state.notifications.conflicts.get(it.uid) ?? []).map(({ problem }) => problem.message);
     return [it.name, ...rules, ...problems];
   });
@@ -52,7 +52,7 @@ test("a conflict ends when its GitRepo is deleted, and that is reported", () => 
   const { state, records } = resolved("{ context: deploy }", [{ name: "shop" }, { name: "pay" }]);
   const [loser] = records;
   step(state, [{ kind: "synced" }], 1_000);
-  for (const it of records) rulesOf(state, it);
+  for (const it of records) resolveGitRepoRules(state, it);
   state.isReportDue = false;
   expect([...state.notifications.conflicts.keys()]).toEqual(["shop"]);
   step(state, [{ kind: "fleet", change: { kind: "remove", recordKind: "GitRepo", uid: loser?.uid ?? "" } }], 2_000);

@@ -1,17 +1,17 @@
 import { expect, test } from "vitest";
 import { gitRepo, shaOf } from "../../../bench/rollout-objects.ts";
 import { put } from "../../../test/support/samples/rollout-inputs.ts";
-import type { InquiryAnswer } from "../git/inquiry-answer.ts";
-import { accountsFor } from "./git-accounts.ts";
+import type { GitQueryResult } from "../git/query-result.ts";
+import { selectGitAccounts } from "./git-accounts.ts";
 import { limits } from "../limits.ts";
-import { repositoryPolicy } from "../notification/resolving/repository-policy.ts";
+import { createRepositoryPolicy } from "../notification/resolving/repository-policy.ts";
 import { type CoreState, newCoreState } from "../state/core-state.ts";
-import { knownGitOf } from "../state/known-git-of.ts";
+import { getGitCache } from "../state/git-access.ts";
 import type { CoreInput } from "../step.ts";
 import { stepUnsynced } from "../../../test/support/samples/step-unsynced.ts";
 
 const repository = { host: "ssh.example.com", owner: "acme", name: "shop" };
-const policy = repositoryPolicy([{ namespace: "team-*", repository: "acme/shop" }]);
+const policy = createRepositoryPolicy([{ namespace: "team-*", repository: "acme/shop" }]);
 const webhook = { webhook: { url: "https://hooks.example.com" } };
 
 function gitea(server: string, secret: object = {}): object {
@@ -46,23 +46,23 @@ function stateWith(destinations: Readonly<Record<string, object | null>>, ...mor
 }
 
 function relationIn(state: CoreState, namespace: string): string {
-  return knownGitOf(state, { namespace, repo }).relation(pair, 0);
+  return getGitCache(state, { namespace, repo }).relation(pair, 0);
 }
 
 /** The servers of each question that goes out when these namespaces want the same relation. */
 function asked(state: CoreState, ...namespaces: readonly string[]): readonly string[] {
   for (const namespace of namespaces) relationIn(state, namespace);
-  return state.knownGit.takeDue(0).map((inquiry) =>
-    accountsFor(state, inquiry)
+  return state.gitCaches.takeDue(0).map((inquiry) =>
+    selectGitAccounts(state, inquiry)
       .map((it) => new URL(it.apiUrl).host)
       .join(" "),
   );
 }
 
 /** Lets the namespace ask, and returns the answer as an input. */
-function answered(state: CoreState, namespace: string, answer: InquiryAnswer): CoreInput[] {
+function answered(state: CoreState, namespace: string, answer: GitQueryResult): CoreInput[] {
   relationIn(state, namespace);
-  return state.knownGit.takeDue(0).map((inquiry) => ({ kind: "answered", inquiry, answer, askedMs: 0 }));
+  return state.gitCaches.takeDue(0).map((query) => ({ kind: "answered", query, answer, requestedMs: 0 }));
 }
 
 const behind = { kind: "relation", relation: "behind", commits: [{ sha: "a", parents: ["b"] }] } as const;
@@ -95,8 +95,9 @@ test("an override with a tenant's CA makes the platform's account that tenant's"
     "all",
   );
   const state = stateWith({ "team-a": null, "team-b": null }, forAll, override);
-  const authorities = (tenant?: string) => accountsFor(state, { repository, ...(tenant && { tenant }) }).map((it) => it.ca?.name);
-  expect([authorities(), authorities("team-a"), state.knownGit.isApart("team-a")]).toEqual([[undefined], ["ca"], true]);
+  const authorities = (tenant?: string) =>
+    selectGitAccounts(state, { repository, ...(tenant && { tenant }) }).map((it) => it.ca?.name);
+  expect([authorities(), authorities("team-a"), state.gitCaches.isIsolated("team-a")]).toEqual([[undefined], ["ca"], true]);
 });
 
 test.each([
@@ -118,19 +119,19 @@ test("in a tenant's namespace, what the platform's account writes rests on the s
     },
   };
   stepUnsynced(state, [notified("", comment, "all"), ...answered(state, "team-a", behind)], 0);
-  const { rules } = state.notifications.resolution.rulesOf(state.inventory.view("team-a")!.gitRepo);
+  const { rules } = state.notifications.resolution.getRules(state.inventory.view("team-a")!.gitRepo);
   const read = rules.map((rule) => [
     rule.notification.name,
-    knownGitOf(state, { namespace: "team-a", repo, rule }).relation(pair, 0),
+    getGitCache(state, { namespace: "team-a", repo, rule }).relation(pair, 0),
   ]);
   expect(Object.fromEntries(read)).toEqual({ git: "behind", hook: "behind", all: "unknownYet" });
 });
 
 test("a tenant's unanswered questions take no room from another namespace", () => {
   const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
-  for (let index = 0; index < 2 * limits.ownerQuestionsMax; index += 1)
-    knownGitOf(state, { namespace: "team-a", repo }).relation({ ...pair, head: String(index) }, 0);
-  expect(state.knownGit.takeDue(0)).toHaveLength(limits.ownerQuestionsMax);
+  for (let index = 0; index < 2 * limits.ownerQueriesMax; index += 1)
+    getGitCache(state, { namespace: "team-a", repo }).relation({ ...pair, head: String(index) }, 0);
+  expect(state.gitCaches.takeDue(0)).toHaveLength(limits.ownerQueriesMax);
   expect(asked(state, "team-b")).toEqual([""]);
 });
 
@@ -145,7 +146,7 @@ test("a tenant's edit repeats its own failed questions, and those of nobody else
 test("an answer that comes after the tenant's last account is gone reaches nobody", () => {
   const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
   stepUnsynced(state, [removed, ...answered(state, "team-a", behind)], 0);
-  expect([state.knownGit.tenants, relationIn(state, "team-b")]).toEqual([[], "unknownYet"]);
+  expect([state.gitCaches.tenants, relationIn(state, "team-b")]).toEqual([[], "unknownYet"]);
 });
 
 test("a push helps every namespace", () => {
@@ -155,12 +156,12 @@ test("a push helps every namespace", () => {
 });
 
 test("a host that no account reaches is not asked, until the namespace or the platform names an account", () => {
-  const state = newCoreState({ shard: "", repositoryPolicy: policy, canAskGitOf: (host) => host === "github.com" });
+  const state = newCoreState({ shard: "", repositoryPolicy: policy, canQueryGitHost: (host) => host === "github.com" });
   const known = (namespace: string, host = repository.host) => {
-    const history = knownGitOf(state, { namespace, repo });
+    const history = getGitCache(state, { namespace, repo });
     const range = { ...pair, repository: { ...repository, host }, branch: "" };
     history.branchHead(range, { now: 0, notBeforeMs: 0 });
-    return [history.relation(range, 0), history.landings(range, 0), state.knownGit.takeDue(0).length];
+    return [history.relation(range, 0), history.landings(range, 0), state.gitCaches.takeDue(0).length];
   };
   stepUnsynced(state, [notified("team-a", webhook), notified("team-b", gitea("git.example.com"))], 0);
   expect(known("team-a")).toEqual(["unknownEver", "unknownEver", 0]);
@@ -175,13 +176,13 @@ test("a namespace without a grant asks nothing, and reads neither the answers of
   stepUnsynced(state, answered(state, "team-b", behind), 0);
   stepUnsynced(state, [{ kind: "pushed", repository, commits: [{ sha: "c", parents: ["a"] }] }], 0);
   const read = (namespace: string) => {
-    const history = knownGitOf(state, { namespace, repo });
+    const history = getGitCache(state, { namespace, repo });
     const range = { ...pair, head: "c", branch: "main" };
     history.branchHead(range, { now: 0, notBeforeMs: 0 });
     history.findCommit({ repository, commit: "b" }, 0);
-    history.want({ kind: "openPullRequests", repository, branch: "main" }, 0);
+    history.request({ kind: "openPullRequests", repository, branch: "main" }, 0);
     const relations = ["b", "c"].map((head) => history.relation({ ...pair, head }, 0));
-    return [...relations, history.landings(range, 0), state.knownGit.takeDue(0).length];
+    return [...relations, history.landings(range, 0), state.gitCaches.takeDue(0).length];
   };
   expect(read("outsider")).toEqual(["unknownEver", "unknownEver", "unknownEver", 0]);
   expect(read("stranger")).toEqual(["unknownEver", "unknownEver", "unknownEver", 0]);
@@ -190,6 +191,6 @@ test("a namespace without a grant asks nothing, and reads neither the answers of
 
 test("a grant for one repository opens no other", () => {
   const other = { namespace: "team-a", repo: "git@ssh.example.com:acme/payroll.git" };
-  const history = knownGitOf(stateWith({ "team-a": gitea("a.example.com") }), other);
+  const history = getGitCache(stateWith({ "team-a": gitea("a.example.com") }), other);
   expect(history.relation({ ...pair, repository: { ...repository, name: "payroll" } }, 0)).toBe("unknownEver");
 });

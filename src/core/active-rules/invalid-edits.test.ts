@@ -4,7 +4,7 @@ import { gitRepo } from "../../../test/modules/notifications/make-notification.t
 import { CorePlayer } from "../../../test/support/samples/core-player.ts";
 import { modifiedRollout, put } from "../../../test/support/samples/rollout-inputs.ts";
 import type { CoreInput } from "../step.ts";
-import { countInvalid } from "./notification-report.ts";
+import { countInvalidNotifications } from "./notification-report.ts";
 
 const namespace = "fleet-default";
 const pager = (host: string, more: object = {}) => ({ name: "pager", webhook: { url: `https://${host}.example.com` }, ...more });
@@ -60,7 +60,7 @@ class Edits {
 
   /** The receivers of a GitRepo, as HOST or HOST/TARGET. */
   receivers(name = "shop"): readonly string[] {
-    const { rules } = this.player.state.notifications.resolution.rulesOf(gitRepo({ namespace, name }));
+    const { rules } = this.player.state.notifications.resolution.getRules(gitRepo({ namespace, name }));
     return rules.flatMap(({ suspended, config, target }) => {
       if (suspended || config.type !== "webhook") return [];
       return [new URL(config.url).hostname.split(".")[0], target].filter(Boolean).join("/");
@@ -91,7 +91,11 @@ describe.each(["a", "/a"])("after an invalid edit of %s", (key) => {
     edits.expectReceivers("old");
     const expected = { generation: 2, lastValid: { generation: 1 }, problems: [{ code }], fallback: { problems: [] } };
     expect(edits.report(key)).toMatchObject(expected);
-    expect(Object.fromEntries(countInvalid(edits.player.state))).toEqual({ lastValid: 1, validParts: 0, nothing: 0 });
+    expect(Object.fromEntries(countInvalidNotifications(edits.player.state))).toEqual({
+      lastValid: 1,
+      validParts: 0,
+      nothing: 0,
+    });
     edits.apply(key, { destinations: [pager("new")] }).expectReceivers("new");
     expect(edits.report(key)).toMatchObject({ lastValid: { generation: 3 }, problems: [] });
   });
@@ -106,8 +110,8 @@ describe.each(["a", "/a"])("after an invalid edit of %s", (key) => {
     const edits = new Edits({ [key]: { destinations: [pager("old")] } }).apply(key, invalid).remove(key);
     expect(edits.receivers()).toEqual([]);
     edits.apply(key, invalid).expectReceivers();
-    expect(edits.report(key)).toMatchObject({ isRefused: true });
-    expect(countInvalid(edits.player.state).get("nothing")).toBe(1);
+    expect(edits.report(key)).toMatchObject({ isRejected: true });
+    expect(countInvalidNotifications(edits.player.state).get("nothing")).toBe(1);
   });
 });
 
@@ -132,13 +136,13 @@ test("a newer spec that another shard has saved replaces the remembered one, and
 test.each(["", "{", JSON.stringify({ destinations: [pager("old", typo)] })])("a saved spec is parsed again: %j", (spec) => {
   const edits = new Edits({ a: {} });
   edits.player.restart(edits.input("a", { uid: "uid-1", generation: 1, spec }));
-  expect(edits.report("a")).toMatchObject({ isRefused: true });
+  expect(edits.report("a")).toMatchObject({ isRejected: true });
 });
 
 test("a spec with an incomplete destination sends the others, until an edit breaks another one", () => {
   const incomplete = { name: "later", webhook: { format: "event" } };
   const edits = new Edits({ a: { destinations: [pager("old"), incomplete] } });
-  expect(countInvalid(edits.player.state).get("validParts")).toBe(1);
+  expect(countInvalidNotifications(edits.player.state).get("validParts")).toBe(1);
   edits.apply("a", { destinations: [incomplete, pager("new")] }).expectReceivers("new");
   edits.apply("a", { destinations: [{ ...incomplete, name: "pager" }] }).expectReceivers("new");
 });
@@ -174,7 +178,7 @@ describe("an override", () => {
   ])("that is new and invalid leaves its default alone: %s, %j", (key, spec) => {
     const edits = withDefault().apply(key, spec);
     edits.expectReceivers("platform", "chat");
-    expect(edits.report(key)).toMatchObject({ isRefused: true });
+    expect(edits.report(key)).toMatchObject({ isRejected: true });
   });
 
   test("that is new and invalid does not displace a valid one", () => {

@@ -6,10 +6,10 @@ import { ShopStory } from "../../../test/support/samples/shop-story.ts";
 import { sampleRule } from "../../../test/support/samples/rollout.ts";
 import { newCoreState } from "../state/core-state.ts";
 import { openStream } from "../delivery/stream/state.ts";
-import { becomeParked } from "../delivery/stream/front.ts";
-import { sampleMessage } from "../message/sample-message.ts";
-import { anyRepository } from "../notification/resolving/repository-policy.ts";
-import { reportNotifications, warnOfAbandoned } from "./notifications.ts";
+import { markHeadParked } from "../delivery/stream/queue-head.ts";
+import { createSampleMessage } from "../message/sample-message.ts";
+import { allowAnyRepository } from "../notification/resolving/repository-policy.ts";
+import { reportNotifications, buildAbandonedWarnings } from "./notifications.ts";
 import type { CoreInput } from "../step.ts";
 import { stepUnsynced } from "../../../test/support/samples/step-unsynced.ts";
 
@@ -18,14 +18,14 @@ const { notification, destination } = rule;
 
 /** The warnings, with or without the rule's Notification. */
 function warnings({ isThere }: { isThere: boolean }) {
-  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   const { kind, ...metadata } = notification;
   const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata: { ...metadata, uid: "n" }, spec: {} };
   if (isThere) stepUnsynced(state, [{ kind: "notification", change: { kind: "put", object } }], 1_000);
   const place = { gitRepoNamespace: "fleet-default", gitRepoName: "shop", target: "", subject: "" };
   const { key: stream } = openStream(state.delivery, { notification, destination, ...place });
-  const message = sampleMessage("GitRepoFailed");
-  return warnOfAbandoned(state, [
+  const message = createSampleMessage("GitRepoFailed");
+  return buildAbandonedWarnings(state, [
     { kind: "note", note: { kind: "superseded", stream, count: 1 } },
     { kind: "note", note: { kind: "abandoned", stream, message, rule, reason: "503" } },
     { kind: "note", note: { kind: "fellOff", stream, count: 3 } },
@@ -62,7 +62,7 @@ test.each([
 });
 
 test("the report warns of an unknown target until another Notification adds it", () => {
-  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   const reportAfter = (kind: string, spec: object, now: number) => {
     const metadata = { name: "pager", uid: kind, ...(kind === "Notification" && { namespace: "fleet-default" }) };
     const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec };
@@ -74,7 +74,7 @@ test("the report warns of an unknown target until another Notification adds it",
   const destinations = [{ name: "hook", when: 'target.name == "prod"', webhook: { url: "https://hooks.example.com" } }];
   expect(reportAfter("Notification", { destinations }, 1_000)).toMatchObject({
     problems: [],
-    isRefused: false,
+    isRejected: false,
     warnings: [{ code: "UnknownTarget" }],
   });
   const targets = [{ name: "prod", match: { clusterGroup: "prod" } }];
@@ -96,7 +96,7 @@ test("a refused destination is a problem, and the other destination is still sen
     ...modifiedRollout({ gitRepo: "shop", commit: shaOf("shop"), repo, clusters: ["c0"] }),
   );
   for (let times = 0; times < 3; times += 1) player.rest();
-  expect(player.report).toMatchObject({ isRefused: false, problems: [{ code: "ContextConflict" }] });
+  expect(player.report).toMatchObject({ isRejected: false, problems: [{ code: "ContextConflict" }] });
   player.rest({ kind: "notification", change: { kind: "put", object: { ...object, spec: {} } } });
   player.rest();
   expect(player.report?.problems.map((it) => it.code)).toEqual(["MissingField", "ContextConflict"]);
@@ -134,15 +134,15 @@ test.each([
   ["fleet-default", "queued"],
   ["team-a", "parked"],
 ])("when an override of a ClusterNotification changes, a parked stream in %s is %s", (gitRepoNamespace, phase) => {
-  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   const overridden = { kind: "ClusterNotification", namespace: "", name: notification.name } as const;
   const place = { gitRepoNamespace, gitRepoName: "shop", target: "", subject: "" };
   const stream = openStream(state.delivery, { notification: overridden, destination, ...place });
-  becomeParked(stream, { parkedFor: "", parkedCommit: "", notBeforeMs: 3_600_000 }, "");
+  markHeadParked(stream, { parkedFor: "", parkedCommit: "", notBeforeMs: 3_600_000 }, "");
   const { kind, ...metadata } = notification;
   const object = { apiVersion: "signalman.dev/v1alpha1", kind, metadata, spec: { destinations: [{ name: destination }] } };
   stepUnsynced(state, [{ kind: "notification", change: { kind: "put", object } }], 1_000);
-  expect(stream.front.phase).toBe(phase);
+  expect(stream.head.phase).toBe(phase);
 });
 
 test.each([
@@ -162,7 +162,7 @@ test.each([
   );
   player.pass(60_000);
   const reportOf = (kind: string) => player.reports.findLast((it) => it.notification.kind === kind);
-  expect(reportOf("Notification")).toMatchObject({ isRefused: false, problems: [], streams: { total } });
+  expect(reportOf("Notification")).toMatchObject({ isRejected: false, problems: [], streams: { total } });
   expect(reportOf("ClusterNotification")).toMatchObject({ streams: { total: 1 } });
 });
 

@@ -27,7 +27,7 @@ const orphansOf = ({ state }: CorePlayer) =>
 
 test("a GitRepo that is created or deleted causes no work for the GitRepos of other repositories", () => {
   const player = playerWith({});
-  const rulesOf = vi.spyOn(player.state.notifications.resolution, "rulesOf");
+  const rulesOf = vi.spyOn(player.state.notifications.resolution, "getRules");
   player.turn(...player.turn(...modifiedRollout(rollout("preview", "shop"))));
   player.turn(removed("preview"));
   expect(new Set(rulesOf.mock.calls.map(([it]) => it.name))).toEqual(new Set(["preview", "shop"]));

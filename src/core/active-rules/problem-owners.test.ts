@@ -3,7 +3,7 @@ import { cluster, shaOf } from "../../../bench/rollout-objects.ts";
 import { CorePlayer } from "../../../test/support/samples/core-player.ts";
 import { modifiedRollout, put } from "../../../test/support/samples/rollout-inputs.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { repositoryPolicy } from "../notification/resolving/repository-policy.ts";
+import { createRepositoryPolicy } from "../notification/resolving/repository-policy.ts";
 import type { CoreInput } from "../step.ts";
 
 const status = { name: "status", github: { commitStatus: {} } };
@@ -29,7 +29,7 @@ function gitRepo(namespace: string, commit = shaOf("a")): CoreInput {
 function play(outcome: CorePlayer["outcome"], ...inputs: readonly CoreInput[]): CorePlayer {
   const core = Object.assign(new CorePlayer(), {
     outcome,
-    policy: repositoryPolicy([{ namespace: "fleet-local", repository: "x/y" }]),
+    policy: createRepositoryPolicy([{ namespace: "fleet-local", repository: "x/y" }]),
   });
   core.restart(...put(cluster("c0"), "c0"), ...inputs);
   core.pass(60_000);

@@ -1,22 +1,22 @@
 import type { StreamState } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { nameOf } from "../notification/resolving/context-conflicts.ts";
-import { familiesOf, winningChain } from "../notification/resolving/chains.ts";
-import { indexBy } from "../notification/resolving/lookup.ts";
-import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
+import { formatNotificationName } from "../notification/resolving/context-conflicts.ts";
+import { groupIntoFamilies, getWinningChain } from "../notification/resolving/chains.ts";
+import { createIndex } from "../notification/resolving/lookup.ts";
+import { isRuleForStream } from "../state/rule-for-deleted-git-repo.ts";
 import { isPlatformNamespace } from "../notification/resolving/repository-policy.ts";
-import { type NotificationIdentity, type Rule, authorOf } from "../notification/rule.ts";
+import { type NotificationIdentity, type Rule, getRuleAuthor } from "../notification/rule.ts";
 import type { NotificationProblem } from "../notification/schema/notification.ts";
 import type { CoreEffect } from "../state/core-effect.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { keyOf } from "../state/notification-set.ts";
+import { getNotificationKey } from "../state/notification-set.ts";
 
 /**
  * Chooses the object that shows each problem of a GitRepo's rules. A ClusterNotification is shared by all namespaces, and a
  * tenant may not be able to read it. So a tenant's problem is shown on the tenant's override. Without an
  * override, the problem becomes a Warning event of the GitRepo: once for each commit, because events expire.
  */
-export function placeProblems(
+export function routeProblems(
   state: CoreState,
   gitRepo: GitRepoRecord,
   problems: readonly NotificationProblem[],
@@ -25,9 +25,10 @@ export function placeProblems(
   const { uid, namespace, name, commit } = gitRepo;
   if (isPlatformNamespace(namespace)) return problems;
   const isUnshown = ({ notification }: NotificationProblem) =>
-    notification.kind === "ClusterNotification" && !known.has(keyOf(overrideOf(state, notification, gitRepo)));
+    notification.kind === "ClusterNotification" &&
+    !known.has(getNotificationKey(findLowestOverride(state, notification, gitRepo)));
   const unshown = problems.filter(isUnshown).map(({ notification, problem }) => {
-    const message = `${nameOf(notification)}: ${problem.message} [${problem.code}]`;
+    const message = `${formatNotificationName(notification)}: ${problem.message} [${problem.code}]`;
     return { notification, gitRepo: { namespace, name }, uid, code: "NotReported", message } as const;
   });
   const text = unshown.length === 0 ? "" : JSON.stringify([commit, unshown]);
@@ -38,11 +39,11 @@ export function placeProblems(
   }
   return problems
     .filter((it) => !isUnshown(it))
-    .map((it) => ({ ...it, notification: overrideOf(state, it.notification, gitRepo) }));
+    .map((it) => ({ ...it, notification: findLowestOverride(state, it.notification, gitRepo) }));
 }
 
-/** Takes the warnings that `placeProblems` has left for GitRepos. */
-export function warnGitRepos({ notifications, inventory }: CoreState): CoreEffect[] {
+/** Takes the warnings that `routeProblems` has left for GitRepos. */
+export function takeGitRepoWarnings({ notifications, inventory }: CoreState): CoreEffect[] {
   return [...notifications.warnings].flatMap(([uid, waiting]) => {
     if (inventory.view(uid) !== null) return waiting.due.splice(0).map((warning): CoreEffect => ({ kind: "warn", warning }));
     notifications.warnings.delete(uid);
@@ -51,52 +52,56 @@ export function warnGitRepos({ notifications, inventory }: CoreState): CoreEffec
 }
 
 /** The lowest override of a ClusterNotification for the GitRepo, or else the namespace's Notification of the same name. */
-export function overrideOf(state: CoreState, notification: NotificationIdentity, gitRepo: GitRepoRecord): NotificationIdentity {
+export function findLowestOverride(
+  state: CoreState,
+  notification: NotificationIdentity,
+  gitRepo: GitRepoRecord,
+): NotificationIdentity {
   const { kind, name } = notification;
   if (kind === "Notification") return notification;
-  const family = familiesOf(state.notifications.resolution.levels.selecting(gitRepo)).find((it) => it.name === name);
-  const lowest = family && winningChain(family).at(-1)?.identity;
+  const family = groupIntoFamilies(state.notifications.resolution.levels.findSelecting(gitRepo)).find((it) => it.name === name);
+  const lowest = family && getWinningChain(family).at(-1)?.identity;
   return lowest?.kind === "Notification" ? lowest : { kind: "Notification", namespace: gitRepo.namespace, name };
 }
 
-type Shown = Pick<StreamState, "identity" | "rule" | "conditionError">;
+type ShownStream = Pick<StreamState, "identity" | "rule" | "conditionError">;
 
 /**
  * The Notifications whose statuses show a stream's errors. These are the one that has the destination, and the override that has
  * written what failed. But a tenant and the platform never both see an error: the tenant sees it if it has made the request its
  * own (`inheritsNoSecret`), or if its `when` has failed. The text of any other can quote the platform's receiver.
  */
-export function shownBy({ identity, rule, conditionError }: Shown): readonly NotificationIdentity[] {
+export function listShowingNotifications({ identity, rule, conditionError }: ShownStream): readonly NotificationIdentity[] {
   if (rule?.levels === undefined) return [identity.notification];
-  const author = authorOf(rule);
+  const author = getRuleAuthor(rule);
   const overrides = rule.levels.filter((it) => it.notification.kind === "Notification" && it.notification !== author);
-  const filtering = overrides.findLast((it) => conditionError !== "" && it.written?.when !== undefined);
-  const changing = filtering ?? overrides.findLast((it) => it.written !== undefined);
+  const filtering = overrides.findLast((it) => conditionError !== "" && it.configured?.when !== undefined);
+  const changing = filtering ?? overrides.findLast((it) => it.configured !== undefined);
   if (changing === undefined) return [author];
   if (author.kind === "Notification" || isPlatformNamespace(identity.gitRepoNamespace)) return [author, changing.notification];
   return [rule.inheritsNoSecret === true || filtering !== undefined ? changing.notification : author];
 }
 
 /** The Notifications whose statuses count a stream: those that show its errors, and each override that applies to it. */
-export function countedBy(state: CoreState, stream: StreamState): readonly NotificationIdentity[] {
-  const levels = ruleInForce(state, stream)?.levels ?? [];
-  return [...shownBy(stream), ...levels.map((it) => it.notification).filter((it) => it.kind === "Notification")];
+export function listCountingNotifications(state: CoreState, stream: StreamState): readonly NotificationIdentity[] {
+  const levels = getEffectiveRule(state, stream)?.levels ?? [];
+  return [...listShowingNotifications(stream), ...levels.map((it) => it.notification).filter((it) => it.kind === "Notification")];
 }
 
 /** An orphan keeps the rule that it had before it was muted, so its rule is looked up. */
-function ruleInForce(
+function getEffectiveRule(
   { inventory, notifications }: CoreState,
   { orphanedFor, gitRepoUid, identity, rule }: StreamState,
 ): Rule | null {
   const view = orphanedFor === "" ? null : inventory.view(gitRepoUid);
-  return (view && notifications.resolution.rulesOf(view.gitRepo).rules.find((it) => isRuleOf(it, identity))) ?? rule;
+  return (view && notifications.resolution.getRules(view.gitRepo).rules.find((it) => isRuleForStream(it, identity))) ?? rule;
 }
 
 /** Groups items by the keys of their Notifications. */
-export function byNotification<Item>(
+export function indexByNotification<Item>(
   items: readonly Item[],
-  notificationsOf: (item: Item) => readonly NotificationIdentity[],
+  getNotifications: (item: Item) => readonly NotificationIdentity[],
 ): (notification: NotificationIdentity) => readonly Item[] {
-  const find = indexBy((it: Item) => notificationsOf(it).map(keyOf));
-  return (notification) => find(items, [keyOf(notification)]);
+  const find = createIndex((it: Item) => getNotifications(it).map(getNotificationKey));
+  return (notification) => find(items, [getNotificationKey(notification)]);
 }

@@ -1,59 +1,59 @@
-import { streamsNamed } from "../delivery/stream/state.ts";
+import { listStreamsByName } from "../delivery/stream/state.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { byStageOrder } from "../fleet/stage-words.ts";
-import { isHistory } from "../notification/resolving/context-conflicts.ts";
+import { compareStageNames } from "../fleet/stage-names.ts";
+import { isHistoryRule } from "../notification/resolving/context-conflicts.ts";
 import type { Rule } from "../notification/rule.ts";
-import { type CoreState, recheckRules, stagingOf } from "../state/core-state.ts";
-import { isRuleOf } from "../state/rule-for-deleted-git-repo.ts";
-import { type Staging, withStageTargets } from "../state/staging.ts";
+import { type CoreState, recheckRules, getStageResolver } from "../state/core-state.ts";
+import { isRuleForStream } from "../state/rule-for-deleted-git-repo.ts";
+import { type StageResolver, addStageTargets } from "../state/stage-resolver.ts";
 
 // A history is kept for each stage that the clusters give, as if `targets` listed those stages. Other destinations cannot be divided
 // like this, because their receivers know a stream by its name, such as the context of a status.
 
 /** Replaces each history of the unnamed target by one for each stage. The view's GitRepo has the names of its apps. */
-export function withStageHistories(state: CoreState, view: GitRepoView, rules: readonly Rule[]): readonly Rule[] {
-  return rules.flatMap((rule) => (rule.target === "" && isHistory(rule) ? byStage(state, view, rule) : rule));
+export function splitHistoriesByStage(state: CoreState, view: GitRepoView, rules: readonly Rule[]): readonly Rule[] {
+  return rules.flatMap((rule) => (rule.target === "" && isHistoryRule(rule) ? splitByStage(state, view, rule) : rule));
 }
 
-function byStage(state: CoreState, view: GitRepoView, rule: Rule): readonly Rule[] {
-  const staging = stagingOf(state, view, rule.targets);
-  if (staging.isNamed) return [rule];
-  const kept = keptTargets(state, view.gitRepo, rule);
-  const stages = [...staging.clusterStages, ...vacatedStages(kept, staging)].sort(byStageOrder);
+function splitByStage(state: CoreState, view: GitRepoView, rule: Rule): readonly Rule[] {
+  const resolver = getStageResolver(state, view, rule.targets);
+  if (resolver.isNamed) return [rule];
+  const kept = listHistoryTargets(state, view.gitRepo, rule);
+  const stages = [...resolver.clusterStages, ...findEmptiedStages(kept, resolver)].sort(compareStageNames);
 
   // An undivided history that exists goes on for as long as all its clusters have one stage.
-  const hasOneStage = staging.onlyStage !== undefined && stages.length === 1 && rule.targets.targets.length === 1;
+  const hasOneStage = resolver.onlyStage !== undefined && stages.length === 1 && rule.targets.targets.length === 1;
   if (hasOneStage && kept.includes("")) return [rule];
   // A new GitRepo has no clusters yet. If they may bring stages, an undivided history would end a moment after it began.
   const isNew = kept.length === 0 && view.bundleDeployments.size === 0;
-  const awaitsStages = isNew && [...staging.namespaceStages()].some((it) => it !== "");
+  const awaitsStages = isNew && [...resolver.listNamespaceStages()].some((it) => it !== "");
   if (stages.length === 0 && !awaitsStages) return [rule];
 
-  const targets = withStageTargets(rule.targets, stages);
-  const names = staging.needsUnnamedTarget ? [...stages, ""] : stages;
+  const targets = addStageTargets(rule.targets, stages);
+  const names = resolver.needsUnnamedTarget ? [...stages, ""] : stages;
   return names.map((target) => ({ ...rule, target, targets }));
 }
 
 /** The kept stages that have lost their last BundleDeployment. Each must still get its removal, or the failure that caused it. */
-function vacatedStages(kept: readonly string[], staging: Staging): readonly string[] {
-  return kept.filter((it) => it !== "" && !staging.clusterStages.includes(it) && staging.namespaceStages().has(it));
+function findEmptiedStages(kept: readonly string[], resolver: StageResolver): readonly string[] {
+  return kept.filter((it) => it !== "" && !resolver.clusterStages.includes(it) && resolver.listNamespaceStages().has(it));
 }
 
 /** The stages for which the rule's destination keeps a history of the GitRepo now. "" stands for an undivided history. */
-function keptTargets({ delivery }: CoreState, { namespace, name }: GitRepoRecord, rule: Rule): readonly string[] {
+function listHistoryTargets({ delivery }: CoreState, { namespace, name }: GitRepoRecord, rule: Rule): readonly string[] {
   const isNamedInNotification = (target: string) => target !== "" && rule.targets.targets.some((it) => it.name === target);
-  return streamsNamed(delivery, `${namespace}/${name}`)
+  return listStreamsByName(delivery, `${namespace}/${name}`)
     .filter(({ identity, orphanedFor }) => identity.subject === "" && orphanedFor !== "unreported")
-    .filter(({ identity }) => isRuleOf(rule, { ...identity, target: "" }))
+    .filter(({ identity }) => isRuleForStream(rule, { ...identity, target: "" }))
     .map(({ identity }) => identity.target)
     .filter((target) => !isNamedInNotification(target));
 }
 
 /** Remembers the stages of the GitRepo's histories. If they have changed, its streams are checked, so that those of former stages end. */
-export function noteStageHistories(state: CoreState, gitRepo: GitRepoRecord, rules: readonly Rule[]): void {
-  const ofStages = rules.filter((it) => it.targets.written !== undefined);
-  const stages = ofStages.map((it) => `${it.target}\n`).join("");
+export function recordStageHistories(state: CoreState, gitRepo: GitRepoRecord, rules: readonly Rule[]): void {
+  const stageRules = rules.filter((it) => it.targets.configured !== undefined);
+  const stages = stageRules.map((it) => `${it.target}\n`).join("");
   if (stages === (state.historyStages.get(gitRepo.uid) ?? "")) return;
   state.historyStages.set(gitRepo.uid, stages);
   recheckRules(state, gitRepo);

@@ -1,62 +1,62 @@
-import { shortHash } from "../fleet/short-hash.ts";
+import { toShortHash } from "../fleet/short-hash.ts";
 import { limits } from "../limits.ts";
-import type { Alarm } from "../verdict/alarm.ts";
+import type { WakeTimer } from "../verdict/wake-timer.ts";
 import type { BundleOnCluster, Rollout, TargetBundle } from "../verdict/rollout.ts";
 import { mayBeOnTarget } from "../verdict/bundles/target-bundles.ts";
-import { type AppHealth, type Harm, blockingFailure } from "./health.ts";
+import { type AppHealth, type Severity, getBlockingFailure } from "./health.ts";
 
 // Decides which alerts should be open, for both the app events and the gauge of failing apps. An alert opens when its app fails.
 // It ends only when the app was seen healthy or has left the target. A fix that is on its way, or an offline cluster, ends
 // nothing.
 
 export interface Alert {
-  readonly harm: Harm;
+  readonly harm: Severity;
   /** Hashes of the clusters on which the app has failed. Absent if the failure counts for all clusters. */
   readonly clusters?: readonly string[] | undefined;
 }
 
-interface Present {
+interface AlertInputs {
   readonly bundle: TargetBundle;
   readonly health: AppHealth;
   readonly settleMs: number;
-  readonly alarm: Alarm;
+  readonly timer: WakeTimer;
 }
 
 /** The alert that should be open for an app on its target. `open` is the alert that has been open until now. */
-export function dueAlert(open: Alert | undefined, present: Present): Alert | undefined {
-  const { bundle, health } = present;
-  if (health.kind !== "failed") return open === undefined || isSeenHealthy(open, present) ? undefined : open;
-  const staysDown = open?.harm === "down" && health.harm === "edited" && !isSeenRunning(open, present);
+export function computeDesiredAlert(open: Alert | undefined, inputs: AlertInputs): Alert | undefined {
+  const { bundle, health } = inputs;
+  if (health.kind !== "failed") return open === undefined || isSeenHealthy(open, inputs) ? undefined : open;
+  const staysDown = open?.harm === "down" && health.harm === "edited" && !isSeenRunning(open, inputs);
   const before = open === undefined ? [] : open.clusters;
-  const now = bundle.clusters().flatMap((it) => (it.status === "failed" ? shortHash(it.key) : []));
+  const now = bundle.clusters().flatMap((it) => (it.status === "failed" ? toShortHash(it.key) : []));
   const clusters = [...new Set([...(before ?? []), ...now])];
   // A failure that names no cluster, or very many, counts for all clusters.
-  const isOfAll = before === undefined || now.length === 0 || clusters.length > limits.listedClustersMax;
-  return { harm: staysDown ? "down" : health.harm, ...(!isOfAll && { clusters }) };
+  const appliesToAll = before === undefined || now.length === 0 || clusters.length > limits.listedClustersMax;
+  return { harm: staysDown ? "down" : health.harm, ...(!appliesToAll && { clusters }) };
 }
 
 /** True once the app is healthy on the clusters where it failed, even if other clusters still wait for the fix. */
-function isSeenHealthy(open: Alert, { bundle, health, settleMs, alarm }: Present): boolean {
+function isSeenHealthy(open: Alert, { bundle, health, settleMs, timer }: AlertInputs): boolean {
   const clusters = bundle.clusters();
   // Under `maxOffline`, an app can be ready while the cluster that failed is offline. That is no recovery.
   if (health.kind === "ready")
     return open.clusters === undefined || clusters.every((it) => it.status !== "offline" || !hasFailedOn(it, open));
   if (!bundle.isOnTarget || (open.clusters === undefined && !bundle.isKnown)) return false;
-  return clusters.every((it) => (hasFailedOn(it, open) ? alarm.passed(it.okMs + settleMs) : it.symptom === undefined));
+  return clusters.every((it) => (hasFailedOn(it, open) ? timer.hasPassed(it.okMs + settleMs) : it.symptom === undefined));
 }
 
-function isSeenRunning(open: Alert, { bundle, settleMs, alarm }: Present): boolean {
-  return bundle.clusters().every((it) => !hasFailedOn(it, open) || alarm.passed(it.runsMs + settleMs));
+function isSeenRunning(open: Alert, { bundle, settleMs, timer }: AlertInputs): boolean {
+  return bundle.clusters().every((it) => !hasFailedOn(it, open) || timer.hasPassed(it.runsMs + settleMs));
 }
 
 export function hasFailedOn({ key }: BundleOnCluster, { clusters }: Alert): boolean {
-  return clusters?.includes(shortHash(key)) !== false;
+  return clusters?.includes(toShortHash(key)) !== false;
 }
 
 /** True if the alert of the whole GitRepo should be open. It ends once Fleet has written a commit and passed it on. */
 export function isBlocked(rollout: Rollout, wasBlocked: boolean): boolean {
   const { isWritten = false, awaitsController = false } = rollout.targetBundles ?? {};
-  return blockingFailure(rollout) !== null || (wasBlocked && (!isWritten || awaitsController));
+  return getBlockingFailure(rollout) !== null || (wasBlocked && (!isWritten || awaitsController));
 }
 
 /** True if the bundle is no longer on the target, and Fleet has finished taking it away. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { stageTargetsOf } from "../fleet/stage-targets.ts";
-import { clusterStageOf, withFleetTargets } from "./cluster-stage.ts";
-import { stageOf } from "./stage.ts";
+import { readStageTargets } from "../fleet/stage-targets.ts";
+import { resolveClusterStage, applyFleetTargets } from "./cluster-stage.ts";
+import { resolveStage } from "./stage.ts";
 
 const platform = (name: string) => ({ name, isOfTenant: false });
 const tenant = (name: string) => ({ name, isOfTenant: true });
@@ -27,7 +27,7 @@ test.each([
 ])(
   "a cluster with the labels %j in the targets %j has the stage %j, and production is %s",
   (labels, targets, name, isProduction) => {
-    expect(stageOf({ target: "", cluster: clusterStageOf({ labels, displayName: "oslo" }, targets) })).toMatchObject({
+    expect(resolveStage({ target: "", cluster: resolveClusterStage({ labels, displayName: "oslo" }, targets) })).toMatchObject({
       name,
       isProduction,
     });
@@ -43,7 +43,7 @@ test.each([
 ])(
   "on a production cluster, the target %j and the folder %j give %j, and production is %s",
   (target, named, name, isProduction) => {
-    expect(stageOf({ target, named, cluster: { name: "prod", isProduction: true } })).toEqual({ name, isProduction });
+    expect(resolveStage({ target, named, cluster: { name: "prod", isProduction: true } })).toEqual({ name, isProduction });
   },
 );
 
@@ -71,7 +71,10 @@ test.each([
   ["dev", { env: "blue" }, "", true],
   ["dev", { "signalman.dev/stage": "blue" }, "blue", true],
 ])("the cluster %s with the labels %j has the stage %j, and production is %s", (...[displayName, labels, name, isProduction]) => {
-  expect(stageOf({ target: "", cluster: clusterStageOf({ labels, displayName }, []) })).toMatchObject({ name, isProduction });
+  expect(resolveStage({ target: "", cluster: resolveClusterStage({ labels, displayName }, []) })).toMatchObject({
+    name,
+    isProduction,
+  });
 });
 
 test.each([
@@ -87,7 +90,7 @@ test.each([
 ])(
   "the cluster %s in the customizations %j and the GitRepo's targets %j has the stage %j",
   (...[displayName, first, last, name]) => {
-    const { stageTargets = [] } = stageTargetsOf({ targets: [...first, ...last], targetRestrictions: last });
-    expect(withFleetTargets(clusterStageOf({ labels: {}, displayName }, []), stageTargets).name).toBe(name);
+    const { stageTargets = [] } = readStageTargets({ targets: [...first, ...last], targetRestrictions: last });
+    expect(applyFleetTargets(resolveClusterStage({ labels: {}, displayName }, []), stageTargets).name).toBe(name);
   },
 );

@@ -1,7 +1,7 @@
 import type { ClusterRecord, StageTarget } from "../fleet/record.ts";
-import { namesProduction, plainStageIn } from "../fleet/stage-words.ts";
-import { unnamedStage } from "../verdict/blanks.ts";
-import { stageLabelsOf } from "./labels.ts";
+import { isProductionName, detectStage } from "../fleet/stage-names.ts";
+import { unnamedStage } from "../verdict/empty-values.ts";
+import { readStageLabels } from "./labels.ts";
 import type { ClusterStage } from "./stage.ts";
 
 /** A Notification's target that has the cluster. */
@@ -14,7 +14,7 @@ export interface MatchingTarget {
 type NamedCluster = Pick<ClusterRecord, "labels" | "displayName">;
 
 /** Something that speaks of a cluster's stage: a label's value, a target's name, or the cluster's own name. Untrusted. */
-export type StageClue = { readonly text: string } & (
+export type StageHint = { readonly text: string } & (
   | { readonly kind: "label"; readonly key: string }
   | { readonly kind: "target" | "name" }
 );
@@ -34,40 +34,42 @@ const purposeKey = /(?:^|\/)(?:cluster[-_.]?)?(?:role|tier|site|type|purpose|env
  *
  * Every reader gets this answer. So a tenant's target can say that a cluster is production, but never that it is not.
  */
-export function clusterStageOf(cluster: NamedCluster, targets: readonly MatchingTarget[]): ClusterStage {
-  const ours = stageLabelsOf(cluster)?.stage ?? "";
-  const labelled = stageLabelsIn(cluster).map((it) => it.text);
-  if (ours === "" && targets.length === 0 && !labelled.some(Boolean))
-    return guessAmong(hintsIn(cluster).map((it) => plainStageIn(it.text) ?? unnamedStage));
+export function resolveClusterStage(cluster: NamedCluster, targets: readonly MatchingTarget[]): ClusterStage {
+  const ownLabel = readStageLabels(cluster)?.stage ?? "";
+  const labelled = findStageLabels(cluster).map((it) => it.text);
+  if (ownLabel === "" && targets.length === 0 && !labelled.some(Boolean))
+    return chooseGuess(findWeakHints(cluster).map((it) => detectStage(it.text) ?? unnamedStage));
   const namesOf = (isOfTenant: boolean) => targets.filter((it) => it.isOfTenant === isOfTenant).map((it) => it.name);
-  const believed = [ours, ...namesOf(false), ...labelled].filter(isUsual);
-  const usual = [...believed, ...namesOf(true).filter(isUsual)];
-  const production = usual.find((it) => namesProduction(it) === true);
-  const name = ours || (production ?? usual[0] ?? targets[0]?.name ?? "");
+  const trusted = [ownLabel, ...namesOf(false), ...labelled].filter(isWellKnownStage);
+  const wellKnown = [...trusted, ...namesOf(true).filter(isWellKnownStage)];
+  const production = wellKnown.find((it) => isProductionName(it) === true);
+  const name = ownLabel || (production ?? wellKnown[0] ?? targets[0]?.name ?? "");
   if (production !== undefined) return { name, isProduction: true };
-  return { name, isProduction: believed.length > 0 ? false : undefined };
+  return { name, isProduction: trusted.length > 0 ? false : undefined };
 }
 
 /** What has decided whether the cluster is production; null if nothing speaks of its stage. */
-export function decidingClueOf(cluster: NamedCluster, targets: readonly MatchingTarget[]): StageClue | null {
-  const { name, isProduction, isGuess } = clusterStageOf(cluster, targets);
-  if (isGuess === true) return hintsIn(cluster).find((it) => plainStageIn(it.text) === name) ?? null;
-  const ofTargets = (isOfTenant: boolean) =>
-    targets.flatMap((it): StageClue | [] => (it.isOfTenant === isOfTenant ? { kind: "target", text: it.name } : []));
-  const ours: StageClue = { kind: "label", key: "signalman.dev/stage", text: stageLabelsOf(cluster)?.stage ?? "" };
-  const clues = [ours, ...ofTargets(false), ...stageLabelsIn(cluster), ...ofTargets(true)].filter((it) => it.text !== "");
-  return clues.find((it) => namesProduction(it.text) === isProduction) ?? clues[0] ?? null;
+export function findDecidingHint(cluster: NamedCluster, targets: readonly MatchingTarget[]): StageHint | null {
+  const { name, isProduction, isGuess } = resolveClusterStage(cluster, targets);
+  if (isGuess === true) return findWeakHints(cluster).find((it) => detectStage(it.text) === name) ?? null;
+  const targetHints = (isOfTenant: boolean) =>
+    targets.flatMap((it): StageHint | [] => (it.isOfTenant === isOfTenant ? { kind: "target", text: it.name } : []));
+  const ownLabel: StageHint = { kind: "label", key: "signalman.dev/stage", text: readStageLabels(cluster)?.stage ?? "" };
+  const hints = [ownLabel, ...targetHints(false), ...findStageLabels(cluster), ...targetHints(true)].filter(
+    (it) => it.text !== "",
+  );
+  return hints.find((it) => isProductionName(it.text) === isProduction) ?? hints[0] ?? null;
 }
 
-function stageLabelsIn({ labels }: NamedCluster): readonly StageClue[] {
-  return stageKeys.flatMap((pattern) => labelsLike(pattern, labels));
+function findStageLabels({ labels }: NamedCluster): readonly StageHint[] {
+  return stageKeys.flatMap((pattern) => findMatchingLabels(pattern, labels));
 }
 
-function hintsIn({ labels, displayName }: NamedCluster): readonly StageClue[] {
-  return [...labelsLike(purposeKey, labels), { kind: "name", text: displayName }];
+function findWeakHints({ labels, displayName }: NamedCluster): readonly StageHint[] {
+  return [...findMatchingLabels(purposeKey, labels), { kind: "name", text: displayName }];
 }
 
-function labelsLike(pattern: RegExp, labels: ClusterRecord["labels"]): readonly StageClue[] {
+function findMatchingLabels(pattern: RegExp, labels: ClusterRecord["labels"]): readonly StageHint[] {
   const keys = Object.keys(labels).filter((it) => pattern.test(it));
   return keys.sort().map((key) => ({ kind: "label", key, text: labels[key] ?? "" }));
 }
@@ -76,17 +78,17 @@ function labelsLike(pattern: RegExp, labels: ClusterRecord["labels"]): readonly 
  * A cluster's guessed stage for a bundle whose `matching` targets take it. A fleet.yaml comes last, because it only says which
  * values a cluster gets, and a cluster for tests may get those of production.
  */
-export function withFleetTargets(guess: ClusterStage, matching: readonly StageTarget[]): ClusterStage {
-  const found = guessAmong([guess.name, ...matching.filter((it) => !it.isCustomization).map((it) => it.stage)]);
-  return found.name === unnamedStage ? guessAmong(matching.map((it) => it.stage)) : found;
+export function applyFleetTargets(guess: ClusterStage, matching: readonly StageTarget[]): ClusterStage {
+  const found = chooseGuess([guess.name, ...matching.filter((it) => !it.isCustomization).map((it) => it.stage)]);
+  return found.name === unnamedStage ? chooseGuess(matching.map((it) => it.stage)) : found;
 }
 
 /** If guesses disagree, production wins. */
-function guessAmong(stages: readonly string[]): ClusterStage {
-  const name = stages.find((it) => namesProduction(it)) ?? stages.find(Boolean) ?? unnamedStage;
-  return { name, isProduction: namesProduction(name), isGuess: true };
+function chooseGuess(stages: readonly string[]): ClusterStage {
+  const name = stages.find((it) => isProductionName(it)) ?? stages.find(Boolean) ?? unnamedStage;
+  return { name, isProduction: isProductionName(name), isGuess: true };
 }
 
-function isUsual(name: string): boolean {
-  return namesProduction(name) !== undefined;
+function isWellKnownStage(name: string): boolean {
+  return isProductionName(name) !== undefined;
 }

@@ -1,14 +1,14 @@
 import { limits } from "../limits.ts";
-import type { Alarm } from "../verdict/alarm.ts";
+import type { WakeTimer } from "../verdict/wake-timer.ts";
 import type { BundleOnCluster, Rollout, TargetBundle } from "../verdict/rollout.ts";
-import type { JudgeTiming } from "../verdict/scope.ts";
+import type { EvaluationTiming } from "../verdict/scope.ts";
 import { type Alert, hasFailedOn } from "./alert.ts";
 import { isOnlyEdited } from "./health.ts";
 
 // Decides when a failure has become worse behind its open alert, for both the app events and the gauge of failing apps.
 
 /** How far a failure is known to reach. Both fields are absent in what an earlier version stored. */
-export interface Extent {
+export interface FailureExtent {
   /** The number of clusters that were last counted, without those that have recovered since. */
   readonly clusterCount?: number | undefined;
   /** Whether a workload is known to be unavailable. */
@@ -16,38 +16,38 @@ export interface Extent {
 }
 
 /** An app whose alert is `due`. */
-interface Failing {
+interface OpenFailure {
   readonly bundle: TargetBundle;
   readonly due: Alert;
-  readonly timing: JudgeTiming;
-  readonly alarm: Alarm;
+  readonly timing: EvaluationTiming;
+  readonly timer: WakeTimer;
 }
 
 /**
  * The extent of a failure that is reported now. It includes the clusters that are about to fail in the same way: those that `verdict`
  * counts, and those that are between two rounds of a crash loop.
  */
-export function extentOf({ bundle, due, alarm }: Omit<Failing, "timing">, verdict: Rollout): Extent {
+export function computeExtent({ bundle, due, timer }: Omit<OpenFailure, "timing">, verdict: Rollout): FailureExtent {
   const clusters = bundle.clusters();
   const counted = verdict.clusters.failed - (due.harm === "edited" ? 0 : clusters.filter(isOnlyEdited).length);
   const offline = clusters.filter((it) => isOfflineAfterFailure(it, due)).length;
-  const looping = clusters.filter((it) => it.status === "failed" || it.loopEndMs > alarm.now).filter((it) => !isOnlyEdited(it));
+  const looping = clusters.filter((it) => it.status === "failed" || it.loopEndMs > timer.now).filter((it) => !isOnlyEdited(it));
   return {
-    clusterCount: Math.max(counted + offline, looping.length, failedCount(bundle, due)) || bundle.clusterCount,
+    clusterCount: Math.max(counted + offline, looping.length, countFailedClusters(bundle, due)) || bundle.clusterCount,
     hasOutage: clusters.some(showsOutage),
   };
 }
 
-export function isWorse(known: Extent, failing: Failing): boolean {
+export function hasFailureWorsened(known: FailureExtent, failing: OpenFailure): boolean {
   const { bundle, due } = failing;
-  return hasSpread(known, bundle, failedCount(bundle, due)) || hasNewOutage(known, failing);
+  return hasSpread(known, bundle, countFailedClusters(bundle, due)) || hasNewOutage(known, failing);
 }
 
 /** An outage that keeps getting worse calls somebody again only this often. */
 export const escalationsMax = 3;
 
 /** The number of an alert's further calls, once the outage has become worse again. */
-export function escalated(escalations = 0): number {
+export function incrementEscalations(escalations = 0): number {
   return Math.min(escalations + 1, escalationsMax);
 }
 
@@ -55,26 +55,29 @@ export function escalated(escalations = 0): number {
 const fewClusters = 4;
 
 /** Beyond a few clusters, their number must double or reach all. So a spread over 1,000 clusters costs a dozen messages. */
-export function hasSpread({ clusterCount: before = Infinity }: Extent, bundle: TargetBundle, count: number): boolean {
+export function hasSpread({ clusterCount: before = Infinity }: FailureExtent, bundle: TargetBundle, count: number): boolean {
   return count > before && (before < fewClusters || count >= 2 * before || count === bundle.clusterCount);
 }
 
 /** An outage gets the grace of an error, so that a Pod which only restarts is no news. */
-function hasNewOutage({ hasOutage }: Extent, { bundle, due, timing, alarm }: Failing): boolean {
+function hasNewOutage({ hasOutage }: FailureExtent, { bundle, due, timing, timer }: OpenFailure): boolean {
   if (hasOutage !== false || due.harm !== "down") return false;
   const graceMs = Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
-  return bundle.clusters().some((it) => showsOutage(it) && alarm.passed(it.outage.sinceMs + graceMs));
+  return bundle.clusters().some((it) => showsOutage(it) && timer.hasPassed(it.outage.sinceMs + graceMs));
 }
 
 /** The known extent without what has been well for a while, so that its return is news. */
-export function shrunkExtent({ clusterCount = Infinity, hasOutage }: Extent, { bundle, due, timing, alarm }: Failing): Extent {
+export function shrinkExtent(
+  { clusterCount = Infinity, hasOutage }: FailureExtent,
+  { bundle, due, timing, timer }: OpenFailure,
+): FailureExtent {
   const clusters = bundle.clusters();
-  const isWell = (it: BundleOnCluster) =>
-    alarm.passed(Math.max((due.harm === "edited" ? it.okMs : it.runsMs) + timing.settleMs, it.loopEndMs));
+  const isHealthy = (it: BundleOnCluster) =>
+    timer.hasPassed(Math.max((due.harm === "edited" ? it.okMs : it.runsMs) + timing.settleMs, it.loopEndMs));
   // A crashing Pod is available between its crashes.
-  const hasServed = ({ outage }: BundleOnCluster) => !outage.isOn && alarm.passed(outage.sinceMs + limits.steadyMaxMs);
+  const hasServed = ({ outage }: BundleOnCluster) => !outage.isOn && timer.hasPassed(outage.sinceMs + limits.steadyMaxMs);
   return {
-    clusterCount: Math.min(clusterCount, clusters.filter((it) => !isWell(it)).length || clusterCount, bundle.clusterCount),
+    clusterCount: Math.min(clusterCount, clusters.filter((it) => !isHealthy(it)).length || clusterCount, bundle.clusterCount),
     hasOutage: hasOutage === undefined ? clusters.some(showsOutage) : hasOutage && !clusters.every(hasServed),
   };
 }
@@ -84,7 +87,7 @@ function showsOutage({ outage, symptom }: BundleOnCluster): boolean {
 }
 
 /** Clusters that are only edited do not count for an outage. */
-function failedCount(bundle: TargetBundle, due: Alert): number {
+function countFailedClusters(bundle: TargetBundle, due: Alert): number {
   const hasFailed = (it: BundleOnCluster) => it.status === "failed" && (due.harm === "edited" || !isOnlyEdited(it));
   return bundle.clusters().filter((it) => hasFailed(it) || isOfflineAfterFailure(it, due)).length;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { bundleNameOf } from "../fleet/bundle-name.ts";
-import { shortNaming } from "./folder.ts";
+import { computeBundleName } from "../fleet/bundle-name.ts";
+import { createNameShortener } from "./folder.ts";
 
 test.each([
   ["", "house", "house"],
@@ -13,5 +13,8 @@ test.each([
     "monitoring-exporters-weather-station",
   ],
 ])("the folder %j is the Bundle %s", (folder, name, shortName) => {
-  expect([bundleNameOf("house", folder), shortNaming({ name: "house", paths: ["apps"] })(name)]).toEqual([name, shortName]);
+  expect([computeBundleName("house", folder), createNameShortener({ name: "house", paths: ["apps"] })(name)]).toEqual([
+    name,
+    shortName,
+  ]);
 });

@@ -1,7 +1,7 @@
-import { bundleNameOf, isCutName, plainName } from "../fleet/bundle-name.ts";
+import { computeBundleName, isTruncatedBundleName, toSlug } from "../fleet/bundle-name.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { appFolderOf, holdsStages, isGeneralFolder } from "../fleet/stage-words.ts";
-import { parted } from "./stage.ts";
+import { findAppFolder, isStageParentFolder, isGenericFolder } from "../fleet/stage-names.ts";
+import { splitStageName } from "./stage.ts";
 
 // A Bundle has no field for its folder. Its name is the GitRepo's name and the folder's path, joined by hyphens. This file reads
 // the folder back from that name.
@@ -14,17 +14,18 @@ const innerFolders = /^(?:app|base|charts?|configs?|crds?|deploy|deployment|helm
  * Returns a function that removes the GitRepo's name, and the common parent folder of `paths`, from a Bundle's name. A name that
  * Fleet has cut is completed if its folder is among `paths` or `folders`.
  */
-export function shortNaming(
+export function createNameShortener(
   { name: gitRepo, paths = [] }: { readonly name: string; readonly paths?: GitRepoRecord["paths"] | undefined },
   folders: readonly string[] = [],
 ): (bundle: string) => string {
   const [first = [], ...others] = paths.map((it) => it.split("/"));
   const end = first.findIndex((name, index) => name.includes("*") || others.some((it) => it[index] !== name));
-  const common = [gitRepo, ...(end === -1 ? first : first.slice(0, end))].map(plainName);
+  const common = [gitRepo, ...(end === -1 ? first : first.slice(0, end))].map(toSlug);
   const prefixes = common.map((_, index) => `${common.slice(0, index + 1).join("-")}-`);
-  const uncut = new Map([...paths, ...folders].map((it) => [bundleNameOf(gitRepo, it), plainName(`${gitRepo}-${it}`)]));
+  const untruncated = new Map([...paths, ...folders].map((it) => [computeBundleName(gitRepo, it), toSlug(`${gitRepo}-${it}`)]));
   return (bundle) => {
-    const whole = uncut.get(bundle) ?? bundle.replace(isCutName(bundle) ? /-[0-9a-f]{5}$/ : /-[0-9a-f]{8}$/, "");
+    const whole =
+      untruncated.get(bundle) ?? bundle.replace(isTruncatedBundleName(bundle) ? /-[0-9a-f]{5}$/ : /-[0-9a-f]{8}$/, "");
     const rests = prefixes.filter((it) => whole.startsWith(it)).map((it) => whole.slice(it.length).replace(outerFolders, ""));
     return rests.findLast((it) => !innerFolders.test(it)) ?? whole;
   };
@@ -40,35 +41,35 @@ export interface AppFolder {
   readonly overlay?: string | undefined;
 }
 
-interface Placed {
+interface BundleNames {
   /** The Bundle's name. */
   readonly name: string;
   readonly shortName: string;
 }
 
-export function appFolderIn(bundle: Placed, paths: readonly string[] = []): AppFolder {
-  const { app, overlay } = overlayOf(bundle, paths) ?? {};
-  if (app !== undefined && overlay !== undefined) return { name: app, overlay, stage: parted(overlay)?.stage };
+export function parseAppFolder(bundle: BundleNames, paths: readonly string[] = []): AppFolder {
+  const { app, overlay } = parseOverlay(bundle, paths) ?? {};
+  if (app !== undefined && overlay !== undefined) return { name: app, overlay, stage: splitStageName(overlay)?.stage };
   const shortName = bundle.shortName.replace(/^(?:(?:deploy|k8s|kustomize|manifests)-)*overlays-/, "");
   const [word = "", ...rest] = shortName.split("-");
   const parent = bundle.name.split(`-${shortName}`, 1)[0]?.split("-").at(-1) ?? "";
   // Below `clusters`, a folder such as `prod-harbour` is more often a cluster than a stage with an app in it.
-  const isInStage = parent !== "clusters" && holdsStages(parent) && parted(word) !== undefined;
+  const isInStage = parent !== "clusters" && isStageParentFolder(parent) && splitStageName(word) !== undefined;
   if (!isInStage) return { name: shortName };
-  const { stem = rest.join("-"), stage = word } = [parted(shortName)].find((it) => it?.stage.startsWith(word)) ?? {};
-  return { name: stem, stage };
+  const { baseName = rest.join("-"), stage = word } = [splitStageName(shortName)].find((it) => it?.stage.startsWith(word)) ?? {};
+  return { name: baseName, stage };
 }
 
 /**
  * Splits `APP/overlays/OVERLAY`. undefined if no folder above `overlays` names an app: in `k8s/overlays/shop`, shop is the app.
  */
-function overlayOf({ name, shortName }: Placed, paths: readonly string[]): { app: string; overlay: string } | undefined {
+function parseOverlay({ name, shortName }: BundleNames, paths: readonly string[]): { app: string; overlay: string } | undefined {
   const [above = "", overlay] = shortName.split("-overlays-", 2);
   const words = above.split("-");
   // If all `paths` are overlays of one app, the short name has lost that app's folder.
   const found =
     overlay === undefined && name.endsWith(`-overlays-${shortName}`)
-      ? { app: appFolderOf(paths[0]?.split(/(?:^|\/)overlays(?:\/|$)/i, 1)[0] ?? ""), overlay: shortName }
-      : { app: words.slice(0, words.findLastIndex((it) => !isGeneralFolder(it)) + 1).join("-"), overlay };
+      ? { app: findAppFolder(paths[0]?.split(/(?:^|\/)overlays(?:\/|$)/i, 1)[0] ?? ""), overlay: shortName }
+      : { app: words.slice(0, words.findLastIndex((it) => !isGenericFolder(it)) + 1).join("-"), overlay };
   return found.app === "" || found.overlay === undefined ? undefined : { app: found.app, overlay: found.overlay };
 }

@@ -1,34 +1,34 @@
 import { limits } from "../limits.ts";
-import { isOfGitRepo } from "../verdict/bundles/bundle-failure.ts";
+import { isGitRepoFailure } from "../verdict/bundles/bundle-failure.ts";
 import type { BundleOnCluster, Failure, Rollout, TargetBundle } from "../verdict/rollout.ts";
 import { isPartlyApplied } from "../verdict/bundles/target-bundles.ts";
-import type { harms } from "../event-schema/app-data.ts";
-import { serverIn } from "../fleet/errors/job-error.ts";
+import type { failureSeverities } from "../event-schema/app-data.ts";
+import { findFailedServer } from "../fleet/errors/job-error.ts";
 
 /** The present health of an app on one target. */
-export type AppHealth = Unfailed | Failed;
+export type AppHealth = NonFailedHealth | FailedHealth;
 
-interface Judged {
+interface BaseHealth {
   /**
    * The verdict on Fleet's commit as if the GitRepo had only this app. In a GitRepo of several apps, it is absent while this app
    * has no failure or wait to explain, and while Fleet has not written the commit's Bundles.
    */
-  readonly ofCommit: Rollout | undefined;
+  readonly commitVerdict: Rollout | undefined;
 }
 
-interface Unfailed extends Judged {
+interface NonFailedHealth extends BaseHealth {
   /** heldUp: the app does not fail, but Fleet cannot apply the commit to it. */
   readonly kind: "ready" | "deploying" | "heldUp";
 }
 
 /** An app's own failure is never hidden by the state of Fleet's Job or of another app. */
-export interface Failed extends Judged {
+export interface FailedHealth extends BaseHealth {
   readonly kind: "failed";
   /** The present failure, with the app's own clusters and cause. */
   readonly verdict: Rollout;
   /** anotherCommit: the failure is no verdict on Fleet's commit, so no change of that commit is to blame. */
   readonly during: "thisCommit" | "anotherCommit";
-  readonly harm: Exclude<Harm, "blocked">;
+  readonly harm: Exclude<Severity, "blocked">;
 }
 
 /**
@@ -38,20 +38,20 @@ export interface Failed extends Judged {
  * - down: any other failure of an app.
  * - blocked: Fleet cannot apply a commit, or a part of it.
  */
-export type Harm = (typeof harms)[number];
+export type Severity = (typeof failureSeverities)[number];
 
 /** `rollout` is the verdict on the whole target that has `bundle`. */
-export function healthOf(bundle: TargetBundle, rollout: Rollout): AppHealth {
+export function computeAppHealth(bundle: TargetBundle, rollout: Rollout): AppHealth {
   const { failed: verdict, phase } = bundle;
-  const ofCommit = rollout.targetBundles?.byName.size === 1 && !isPartlyApplied(rollout) ? rollout : bundle.alone;
-  if (verdict === undefined) return { kind: phase === "failed" ? "heldUp" : phase, ofCommit };
-  const failure = ofCommit?.failure ?? null;
+  const commitVerdict = rollout.targetBundles?.byName.size === 1 && !isPartlyApplied(rollout) ? rollout : bundle.alone;
+  if (verdict === undefined) return { kind: phase === "failed" ? "heldUp" : phase, commitVerdict };
+  const failure = commitVerdict?.failure ?? null;
   const failing = verdict.failure?.kind === "cluster" ? bundle.clusters().filter((it) => it.status === "failed") : [];
   return {
     kind: "failed",
     verdict,
-    ofCommit,
-    during: failure === null || isOfGitRepo(failure) ? "anotherCommit" : "thisCommit",
+    commitVerdict,
+    during: failure === null || isGitRepoFailure(failure) ? "anotherCommit" : "thisCommit",
     harm: failing.length > 0 && failing.every(isOnlyEdited) ? "edited" : "down",
   };
 }
@@ -66,49 +66,49 @@ export function isReduced(bundle: TargetBundle): boolean {
 }
 
 /** The failure of a commit that no bundle is known to be at fault for, such as that of Fleet's Job. */
-export function blockingFailure(rollout: Rollout): Failure | null {
+export function getBlockingFailure(rollout: Rollout): Failure | null {
   const { failure } = rollout;
-  if (failure === null || isOfGitRepo(failure)) return failure;
-  const isOfApp = failure.kind !== "deadline" || failedApps(rollout).some((it) => it.verdict.failure?.kind === "deadline");
+  if (failure === null || isGitRepoFailure(failure)) return failure;
+  const isOfApp = failure.kind !== "deadline" || listFailedApps(rollout).some((it) => it.verdict.failure?.kind === "deadline");
   return isOfApp ? null : failure;
 }
 
 /** What blocks the GitRepos of any repository alike: Fleet's controller, or a server by its host. undefined for other failures. */
-export function blockerOf({ kind, message, isStall }: Failure): string | undefined {
+export function identifyBlocker({ kind, message, isStall }: Failure): string | undefined {
   if (isStall === true) return "fleet-controller";
-  return (kind === "job" && serverIn(message)) || undefined;
+  return (kind === "job" && findFailedServer(message)) || undefined;
 }
 
 /** The app's present failure; undefined unless it fails. */
-export function failureOf(bundle: TargetBundle, rollout: Rollout): Rollout | undefined {
-  const health = healthOf(bundle, rollout);
+export function getAppFailure(bundle: TargetBundle, rollout: Rollout): Rollout | undefined {
+  const health = computeAppHealth(bundle, rollout);
   return health.kind === "failed" ? health.verdict : undefined;
 }
 
-export interface FailedApp extends Failed {
+export interface FailedApp extends FailedHealth {
   /** The Bundle's name. */
   readonly name: string;
   readonly bundle: TargetBundle;
 }
 
 /** The apps that fail on the target, sorted by bundle. */
-export function failedApps(rollout: Rollout): readonly FailedApp[] {
+export function listFailedApps(rollout: Rollout): readonly FailedApp[] {
   const failed = [...(rollout.targetBundles?.byName ?? [])].flatMap(([name, bundle]) => {
-    const health = healthOf(bundle, rollout);
+    const health = computeAppHealth(bundle, rollout);
     return health.kind === "failed" ? { name, bundle, ...health } : [];
   });
   return failed.sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
 /** The bundles that have a verdict of their own on Fleet's commit, with that verdict. A GitRepo's only bundle has none. */
-export function verdictsApart(rollout: Rollout): readonly { readonly bundle: TargetBundle; readonly verdict: Rollout }[] {
+export function listBundleVerdicts(rollout: Rollout): readonly { readonly bundle: TargetBundle; readonly verdict: Rollout }[] {
   return [...(rollout.targetBundles?.byName.values() ?? [])].flatMap((bundle) =>
     bundle.alone === undefined ? [] : { bundle, verdict: bundle.alone },
   );
 }
 
 /** The time at which a crash loop counts as over. A crashing Pod is ready between its crashes, so only a long quiet time shows that. */
-export function crashLoopEndMs(bundle: TargetBundle): number {
+export function getCrashLoopEndMs(bundle: TargetBundle): number {
   const mayCrash = bundle.clusters().filter((it) => it.status !== "paused");
   return mayCrash.reduce((ms, it) => Math.max(ms, it.runsMs + limits.steadyMaxMs), 0);
 }

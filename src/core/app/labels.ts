@@ -11,7 +11,7 @@ export interface StageLabels {
 }
 
 /** Reads the `signalman.dev/` labels; undefined if the GitRepo has none. An order that is no whole number is ignored. */
-export function stageLabelsOf({ labels = {} }: Labelled): StageLabels | undefined {
+export function readStageLabels({ labels = {} }: Labelled): StageLabels | undefined {
   const [app, stage, order = ""] = ["app", "stage", "stage-order"].map((it) => labels[`signalman.dev/${it}`]);
   const found = { ...(app && { app }), ...(stage && { stage }), ...(/^\d{1,9}$/.test(order) && { order: Number(order) }) };
   return Object.keys(found).length === 0 ? undefined : found;

@@ -1,25 +1,25 @@
 import { expect, test } from "vitest";
 import { sampleGitRepo } from "../../../test/support/samples/rollout.ts";
-import { bundleNameOf } from "../fleet/bundle-name.ts";
+import { computeBundleName } from "../fleet/bundle-name.ts";
 import type { BundleRecord } from "../fleet/record.ts";
-import { type ToName, namesOf } from "./name.ts";
-import { stageOf, stageText } from "./stage.ts";
+import { type NamingInput, computeAppNames } from "./name.ts";
+import { resolveStage, formatStage } from "./stage.ts";
 
 /** `[NAMESPACE:]NAME[@BRANCH] PATHS FOLDER[=RELEASE]…`, with commas between the paths. Each GitRepo has a cluster of its own. */
-function toName(text: string, index: number): ToName {
+function toName(text: string, index: number): NamingInput {
   const [place = "", paths = "", ...folders] = text.split(" ");
   const [source = "", namespace = "fleet-default"] = place.split(":").reverse();
   const [name = "", branch = "main"] = source.split("@");
   const bundles = (folders.length > 0 ? folders : paths.split(",")).map((it) => {
     const [folder = "", releaseName] = it.split("=");
-    return { name: bundleNameOf(name, folder), releaseName } as BundleRecord;
+    return { name: computeBundleName(name, folder), releaseName } as BundleRecord;
   });
   const gitRepo = sampleGitRepo({ namespace, name, branch, paths: paths.split(","), creationMs: index });
-  return { gitRepo, bundles, clusterKeysOf: () => [name] };
+  return { gitRepo, bundles, getClusterKeys: () => [name] };
 }
 
-function named(all: readonly ToName[]): string {
-  const names = namesOf(all.toReversed());
+function named(all: readonly NamingInput[]): string {
+  const names = computeAppNames(all.toReversed());
   const apps = all.flatMap((it) => {
     const { app, bundleApps } = names.get(it)!;
     return [...bundleApps.byName.values()].map(({ name, stage = app.stage }) => (stage ? `${name} in ${stage}` : name));
@@ -70,7 +70,7 @@ test.each([
 /** The same, with what all clusters say of production. */
 function namedOn(isProduction: boolean | undefined, gitRepos: string, labels = {}): string {
   const all = gitRepos.split("; ").map(toName);
-  const on = ({ bundles }: ToName) => new Map(bundles.map((it) => [it.name, isProduction]));
+  const on = ({ bundles }: NamingInput) => new Map(bundles.map((it) => [it.name, isProduction]));
   return named(all.map((it) => ({ ...it, gitRepo: { ...it.gitRepo, labels }, production: () => on(it) })));
 }
 
@@ -130,5 +130,5 @@ test.each([
   ["eu", "prod", "prod", "prod (eu)"],
   ["prod", "blue", "prod", "prod (blue)"],
 ])("the target %j and the named stage %j are the stage %j, in words %j", (...[target, stage, value, text]) => {
-  expect([stageOf({ target, named: stage }).name, stageText(target, stage)]).toEqual([value, text]);
+  expect([resolveStage({ target, named: stage }).name, formatStage(target, stage)]).toEqual([value, text]);
 });

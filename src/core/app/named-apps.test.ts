@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { sampleRollout } from "../../../test/support/samples/rollout.ts";
-import { contentOf } from "../../kubernetes/versions/bundle-versions.ts";
+import { readBundleContent } from "../../kubernetes/versions/bundle-versions.ts";
 import type { BundleRecord } from "../fleet/record.ts";
 import type { Version } from "../fleet/version.ts";
-import { appText } from "../message/sentences/app-words.ts";
-import { changesSince } from "../message/changes.ts";
-import { appsOn } from "./apps-on.ts";
-import { namedApps } from "./named-apps.ts";
-import { withOwnVersions } from "../verdict/bundles/parent-bundle.ts";
+import { formatAppWithVersion } from "../message/sentences/app-text.ts";
+import { computeChangesSince } from "../message/changes.ts";
+import { createAppResolver } from "./app-resolver.ts";
+import { buildNamedApps } from "./named-apps.ts";
+import { createChildVersionFilter } from "../verdict/bundles/parent-bundle.ts";
 import type { TargetBundles } from "../verdict/rollout.ts";
 
 /** `chart:1.0 shop:2` is a chart and an image. */
@@ -34,13 +34,15 @@ test.each([
   ["shop:1@sha256:aa", "shop:1@sha256:bb", "shop 1@sha256:aa → 1@sha256:bb"],
 ])("from %s to %s is %j", (before, after, text) => {
   const facts = factsOf(after);
-  const changes = changesSince(
+  const changes = computeChangesSince(
     { bundles: [factsOf(before)], touched: [facts.name] },
     new Map([[facts.name, { facts, isOnTarget: true }]]),
   );
-  const naming = { bundles: [facts.name], count: 1, changes, versionsOf: () => facts.versions };
+  const naming = { bundles: [facts.name], count: 1, changes, getVersions: () => facts.versions };
   const rollout = sampleRollout("a", "ready");
-  expect(namedApps({ rollout, apps: appsOn(rollout, {}), ...naming }).listed.map(appText)).toEqual([text]);
+  expect(buildNamedApps({ rollout, apps: createAppResolver(rollout, {}), ...naming }).listed.map(formatAppWithVersion)).toEqual([
+    text,
+  ]);
 });
 
 /** The first line's apps if all these bundles of the GitRepo shop have changed. */
@@ -52,7 +54,7 @@ function namesOf(...records: readonly (Pick<BundleRecord, "name" | "below" | "re
   const targetBundles = { byName: new Map(bundles) } as unknown as TargetBundles;
   const naming = { bundles: records.map((it) => it.name), count: records.length, changes: undefined };
   const rollout = { ...sampleRollout("a", "ready"), targetBundles };
-  const { listed, more } = namedApps({ rollout, apps: appsOn(rollout, {}), ...naming, versionsOf: () => [] });
+  const { listed, more } = buildNamedApps({ rollout, apps: createAppResolver(rollout, {}), ...naming, getVersions: () => [] });
   return [...listed.map((it) => it.name), ...(more ? [more] : [])].join();
 }
 
@@ -76,9 +78,9 @@ test("a parent folder's bundle does not have the versions of the app below it", 
       name: file,
       content: JSON.stringify({ kind: "Pod", spec: { containers: [{ image }] } }),
     }));
-    return { name, ...contentOf({ metadata: { name }, spec: { resources } }) } as BundleRecord;
+    return { name, ...readBundleContent({ metadata: { name }, spec: { resources } }) } as BundleRecord;
   };
   const parent = recordOf("shop-media", { "a.json": "index:1", "radio/pods/a.json": "radio:2" });
-  const own = withOwnVersions([parent, recordOf("shop-media-radio", { "pods/a.json": "radio:2" })])(parent);
+  const own = createChildVersionFilter([parent, recordOf("shop-media-radio", { "pods/a.json": "radio:2" })])(parent);
   expect(own.versions?.[""]?.map((it) => it.name)).toEqual(["index"]);
 });

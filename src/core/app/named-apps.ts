@@ -3,113 +3,116 @@ import { isSameValue } from "../fleet/same-record.ts";
 import type { Version } from "../fleet/version.ts";
 import { limits } from "../limits.ts";
 import type { BundleTags } from "../pull-requests/value-tags.ts";
-import type { BeforeAndAfter, BundleChange, Changes } from "../verdict/bundles/bundle-changes.ts";
+import type { BeforeAndAfter, BundleChange, RolloutChanges } from "../verdict/bundles/bundle-changes.ts";
 import type { NamedApp, NamedApps } from "../verdict/bundles/named-apps.ts";
 import type { BundleFacts, Rollout, TargetBundle } from "../verdict/rollout.ts";
-import type { AppsOn } from "./apps-on.ts";
-import { failureOf } from "./health.ts";
-import { leadingVersionOf, namedLikeApp, ownerOf, withOwner } from "./version.ts";
-import { wholeGitRepo } from "../verdict/blanks.ts";
-import { onlyFollowsIn } from "../verdict/bundles/parent-bundle.ts";
+import type { AppResolver } from "./app-resolver.ts";
+import { getAppFailure } from "./health.ts";
+import { findPrimaryVersion, filterByAppName, getVersionOwner, addVersionOwner } from "./version.ts";
+import { wholeGitRepo } from "../verdict/empty-values.ts";
+import { hasOnlyChildChangesIn } from "../verdict/bundles/parent-bundle.ts";
 
-interface Naming {
+interface AppListOptions {
   readonly rollout: Rollout;
-  readonly apps: AppsOn;
+  readonly apps: AppResolver;
   /** The bundles to name, and their number if the list is cut. An empty list stands for the whole GitRepo. */
   readonly bundles: readonly string[];
   readonly count: number;
   /** How many apps to list; by default as many as the first line of a report has. */
   readonly listedMax?: number | undefined;
-  readonly changes: Changes | undefined;
+  readonly changes: RolloutChanges | undefined;
   /** The versions of one bundle, or else of the whole GitRepo. */
-  readonly versionsOf: (facts?: BundleFacts) => readonly Version[];
+  readonly getVersions: (facts?: BundleFacts) => readonly Version[];
   /** The tags that Helm values set before the change, as far as they are known. */
-  readonly formerTags?: readonly BundleTags[] | undefined;
+  readonly previousTags?: readonly BundleTags[] | undefined;
   /** What a bundle was called before it was removed. */
-  readonly formerNameOf?: ((bundle: string) => AppName | undefined) | undefined;
+  readonly getPreviousName?: ((bundle: string) => AppName | undefined) | undefined;
 }
 
 /** The apps of these bundles, with their versions and clusters, as the first line of a report names them. */
-export function namedApps(naming: Naming): NamedApps {
-  const { rollout, apps, changes, versionsOf } = naming;
+export function buildNamedApps(options: AppListOptions): NamedApps {
+  const { rollout, apps, changes, getVersions } = options;
   const { targetBundles, key } = rollout;
   const present = [...(targetBundles?.byName.keys() ?? [])];
-  const moved = changedOrAdded(changes);
+  const changed = listChangedOrAdded(changes);
   // In a GitRepo of one bundle, landings are not matched to bundles, so the list is empty.
-  const isOfSole = naming.bundles.length === 0 && present.length === 1;
-  const bundles = isOfSole ? present : withoutParents(naming);
-  const count = naming.count - naming.bundles.length + bundles.length;
-  const isOneApp = apps.isOneApp && !bundles.some(apps.isUnmade);
-  const { named, moreRemoved } = isOneApp ? { named: [], moreRemoved: 0 } : firstApps(bundles, naming, moved);
+  const isSoleBundle = options.bundles.length === 0 && present.length === 1;
+  const bundles = isSoleBundle ? present : excludeParentBundles(options);
+  const count = options.count - options.bundles.length + bundles.length;
+  const isOneApp = apps.isOneApp && !bundles.some(apps.isNotCreated);
+  const { named, moreRemoved } = isOneApp ? { named: [], moreRemoved: 0 } : selectListedApps(bundles, options, changed);
   const [sole] = isOneApp && present.length === 1 ? present : [];
-  const whole = sole === undefined ? { name: apps.whole.name, bundle: wholeGitRepo } : { ...apps.nameOf(sole), bundle: sole };
-  const versionsOfWhole = () => withoutIdleJobs(versionsOf(), [...(targetBundles?.byName.values() ?? [])], moved);
-  const clusters = clusterNames(rollout, named.length === 0 ? present : bundles);
+  const whole = sole === undefined ? { name: apps.whole.name, bundle: wholeGitRepo } : { ...apps.getName(sole), bundle: sole };
+  const versionsOfWhole = () => excludeUnchangedJobImages(getVersions(), [...(targetBundles?.byName.values() ?? [])], changed);
+  const clusters = listClusterNames(rollout, named.length === 0 ? present : bundles);
   return {
     commit: key.commit,
-    listed: named.length === 0 ? [withVersion(whole, isOneApp ? versionsOfWhole() : [], { ...naming, moved })] : distinct(named),
+    listed:
+      named.length === 0
+        ? [addVersion(whole, isOneApp ? versionsOfWhole() : [], { ...options, changed })]
+        : deduplicateApps(named),
     ...(named.length > 0 && count > named.length && { more: count - named.length }),
     ...(moreRemoved > 0 && { moreRemoved }),
     ...(apps.whole.stage && { stage: apps.whole.stage }),
-    ...clusterFields(clusters),
+    ...toClusterFields(clusters),
   };
 }
 
 /** The first few apps that stay, and the first few that are removed. A removal can lose data, so it is never only counted. */
-function firstApps(bundles: readonly string[], naming: Naming, moved: readonly BundleChange[]) {
-  const { listedMax = limits.namesInDescriptionMax, apps } = naming;
-  const { gone = [], present = [] } = Object.groupBy(bundles.toSorted(), (it) => (isRemoved(it, naming) ? "gone" : "present"));
+function selectListedApps(bundles: readonly string[], options: AppListOptions, changed: readonly BundleChange[]) {
+  const { listedMax = limits.namesInDescriptionMax, apps } = options;
+  const { gone = [], present = [] } = Object.groupBy(bundles.toSorted(), (it) => (isRemoved(it, options) ? "gone" : "present"));
   const keyOf = ({ name, stage }: AppName) => `${name} ${stage}`;
   // After a move of its folder, an app has a removed bundle and a new one.
-  const staying = new Set(gone.length === 0 ? [] : present.map((it) => keyOf(apps.nameOf(it))));
-  const removed = gone.map((it) => ofBundle(it, naming, moved));
+  const staying = new Set(gone.length === 0 ? [] : present.map((it) => keyOf(apps.getName(it))));
+  const removed = gone.map((it) => buildNamedApp(it, options, changed));
   const { real = [], renamed = [] } = Object.groupBy(removed, (it) => (staying.has(keyOf(it)) ? "renamed" : "real"));
-  const kept = present.slice(0, listedMax).map((it) => ofBundle(it, naming, moved));
-  const twins = renamed.filter((app) => kept.some((it) => keyOf(it) === keyOf(app)));
-  return { named: [...kept, ...twins, ...real.slice(0, listedMax)], moreRemoved: Math.max(0, real.length - listedMax) };
+  const kept = present.slice(0, listedMax).map((it) => buildNamedApp(it, options, changed));
+  const duplicates = renamed.filter((app) => kept.some((it) => keyOf(it) === keyOf(app)));
+  return { named: [...kept, ...duplicates, ...real.slice(0, listedMax)], moreRemoved: Math.max(0, real.length - listedMax) };
 }
 
-function changedOrAdded(changes: Changes | undefined): readonly BundleChange[] {
+function listChangedOrAdded(changes: RolloutChanges | undefined): readonly BundleChange[] {
   return changes === undefined ? [] : [...changes.changed, ...changes.added];
 }
 
-function clusterFields(clusters: readonly string[]): Pick<NamedApps, "cluster" | "clusters"> {
+function toClusterFields(clusters: readonly string[]): Pick<NamedApps, "cluster" | "clusters"> {
   if (clusters.length === 0) return {};
   return clusters.length === 1 ? { cluster: clusters.join() } : { clusters };
 }
 
-function ofBundle(bundle: string, naming: Naming, moved: readonly BundleChange[]): NamedApp {
-  const { rollout, apps, changes, versionsOf, formerNameOf } = naming;
+function buildNamedApp(bundle: string, options: AppListOptions, changed: readonly BundleChange[]): NamedApp {
+  const { rollout, apps, changes, getVersions, getPreviousName } = options;
   const found = rollout.targetBundles?.byName.get(bundle);
-  const former = found ? undefined : (formerNameOf?.(bundle) ?? changes?.removed.find((it) => it.name === bundle)?.app);
-  const app = { ...apps.nameOf(bundle, former), bundle };
+  const previous = found ? undefined : (getPreviousName?.(bundle) ?? changes?.removed.find((it) => it.name === bundle)?.app);
+  const app = { ...apps.getName(bundle, previous), bundle };
   const keepsResources = changes?.removed.find((it) => it.name === bundle)?.keepsResources;
-  if (isRemoved(bundle, naming)) return { ...app, isRemoved: true, ...(keepsResources && { keepsResources }) };
+  if (isRemoved(bundle, options)) return { ...app, isRemoved: true, ...(keepsResources && { keepsResources }) };
   if (found === undefined || !found.isKnown || !found.isOnTarget) return app;
-  const own = moved.filter((it) => it.name === bundle);
-  return withVersion(app, withoutIdleJobs(versionsOf(found.facts), [found], own), { ...naming, moved: own });
+  const own = changed.filter((it) => it.name === bundle);
+  return addVersion(app, excludeUnchangedJobImages(getVersions(found.facts), [found], own), { ...options, changed: own });
 }
 
-function isRemoved(bundle: string, { rollout, changes }: Naming): boolean {
+function isRemoved(bundle: string, { rollout, changes }: AppListOptions): boolean {
   const found = rollout.targetBundles?.byName.get(bundle);
   // A failed Job has made no Bundle of a new folder.
-  const isUnmade = found === undefined && !rollout.applied;
+  const isNotCreated = found === undefined && !rollout.applied;
   // If no cluster matches the GitRepo, its bundles are on none, although no change has removed them.
   const isUnmatched = found !== undefined && rollout.clusters.total === 0 && rollout.phase === "deploying";
-  if ((isUnmade || isUnmatched) && changes?.removed.some((it) => it.name === bundle) !== true) return false;
+  if ((isNotCreated || isUnmatched) && changes?.removed.some((it) => it.name === bundle) !== true) return false;
   return found === undefined || (found.isKnown && !found.isOnTarget);
 }
 
 /** Lists each app once. An app can have a bundle for each cluster, or a removed and a new bundle after its folder was moved. */
-function distinct(named: readonly NamedApp[]): readonly NamedApp[] {
-  const isAlike = (one: NamedApp, other: NamedApp) => isSameValue({ ...one, bundle: "" }, { ...other, bundle: "" });
-  const all = named.filter((app, index) => named.findIndex((it) => isAlike(it, app)) === index);
+function deduplicateApps(named: readonly NamedApp[]): readonly NamedApp[] {
+  const isSameApp = (one: NamedApp, other: NamedApp) => isSameValue({ ...one, bundle: "" }, { ...other, bundle: "" });
+  const all = named.filter((app, index) => named.findIndex((it) => isSameApp(it, app)) === index);
   const kept = all.filter((it) => it.isRemoved !== true);
   return [...kept, ...all.filter((app) => kept.every((it) => it.name !== app.name || it.stage !== app.stage))];
 }
 
 /** The clusters that have these bundles, sorted; empty if they are too many. For removed bundles, the target's clusters count. */
-function clusterNames({ targetBundles, clusters }: Rollout, bundles: readonly string[]): readonly string[] {
+function listClusterNames({ targetBundles, clusters }: Rollout, bundles: readonly string[]): readonly string[] {
   const own = bundles.flatMap((it) => targetBundles?.byName.get(it) ?? []).filter((it) => it.isOnTarget);
   const counted = own.length > 0 ? own : [...(targetBundles?.byName.values() ?? [])];
   const names = new Map<string, string>();
@@ -122,73 +125,84 @@ function clusterNames({ targetBundles, clusters }: Rollout, bundles: readonly st
 }
 
 /** Leaves out the parent folders that have no change of their own, unless they fail or nothing else is left to name. */
-export function withoutParents({
+export function excludeParentBundles({
   bundles,
   rollout,
   changes,
-}: Pick<Naming, "bundles" | "rollout" | "changes">): readonly string[] {
+}: Pick<AppListOptions, "bundles" | "rollout" | "changes">): readonly string[] {
   const named = new Set(bundles);
   const kept = bundles.filter((name) => {
     const bundle = rollout.targetBundles?.byName.get(name);
     return (
-      bundle === undefined || !onlyFollowsIn(changes, bundle, (it) => named.has(it)) || failureOf(bundle, rollout) !== undefined
+      bundle === undefined ||
+      !hasOnlyChildChangesIn(changes, bundle, (it) => named.has(it)) ||
+      getAppFailure(bundle, rollout) !== undefined
     );
   });
   return kept.length > 0 ? kept : bundles;
 }
 
 /** Leaves out the images of Jobs that the change has not moved. A nightly Job may have an old image of the app itself. */
-function withoutIdleJobs(versions: readonly Version[], bundles: readonly TargetBundle[], moved: readonly BundleChange[]) {
+function excludeUnchangedJobImages(
+  versions: readonly Version[],
+  bundles: readonly TargetBundle[],
+  changed: readonly BundleChange[],
+) {
   const isOfJobs = ({ name }: Version) =>
     bundles.some((it) => it.record.jobImages?.includes(name)) &&
     bundles.every(
       ({ record, facts }) => record.jobImages?.includes(name) === true || !facts.versions?.some((it) => it.name === name),
     );
-  const isMoved = ({ name }: Version) => moved.some(({ images }) => images?.some((it) => it.name === name));
-  return versions.filter((it) => it.kind !== "image" || !isOfJobs(it) || isMoved(it));
+  const isChanged = ({ name }: Version) => changed.some(({ images }) => images?.some((it) => it.name === name));
+  return versions.filter((it) => it.kind !== "image" || !isOfJobs(it) || isChanged(it));
 }
 
-interface VersionHistory extends Pick<Naming, "formerTags" | "rollout"> {
+interface VersionHistory extends Pick<AppListOptions, "previousTags" | "rollout"> {
   /** The app's bundles that were added or changed. */
-  readonly moved: readonly BundleChange[];
+  readonly changed: readonly BundleChange[];
 }
 
 /** Adds the app's version. If the change replaced only another version, such as a sidecar's, adds that version and its owner. */
-function withVersion(app: NamedApp, versions: readonly Version[], history: VersionHistory): NamedApp {
-  const moveTo = ({ kind, name: image, version }: Version) =>
-    history.moved
-      .flatMap((it) => (kind === "chart" ? chartMove(it) : (it.images?.filter((one) => one.name === image) ?? [])))
+function addVersion(app: NamedApp, versions: readonly Version[], history: VersionHistory): NamedApp {
+  const findChangeTo = ({ kind, name: image, version }: Version) =>
+    history.changed
+      .flatMap((it) => (kind === "chart" ? getChartChanges(it) : (it.images?.filter((one) => one.name === image) ?? [])))
       .find((it) => it.after === version && it.before !== version);
-  const leading = leadingVersionOf(app.name, versions);
+  const leading = findPrimaryVersion(app.name, versions);
   // Only a version that replaced another counts. All versions of a new app are new, so none of them stands out.
-  const component = versions.find((it) => moveTo(it)?.before && ownerOf(app.name, it) !== "");
-  const isOwnNews = leading !== undefined && (leading.kind === "pin" || moveTo(leading) !== undefined);
+  const component = versions.find((it) => findChangeTo(it)?.before && getVersionOwner(app.name, it) !== "");
+  const isOwnChange = leading !== undefined && (leading.kind === "pin" || findChangeTo(leading) !== undefined);
   // The only image that git shows may be that of a helper, such as a nightly Job. Its number says nothing of a change that left it.
-  const isApps =
-    leading !== undefined && (leading.kind === "chart" || leading.name === "" || namedLikeApp(app.name, [leading]).length > 0);
-  const chosen = isOwnNews ? leading : (component ?? (isApps ? leading : undefined));
-  const shown = chosen && withOwner(app.name, chosen, versions);
-  const before = chosen && moveTo(chosen)?.before;
+  const belongsToApp =
+    leading !== undefined && (leading.kind === "chart" || leading.name === "" || filterByAppName(app.name, [leading]).length > 0);
+  const chosen = isOwnChange ? leading : (component ?? (belongsToApp ? leading : undefined));
+  const shown = chosen && addVersionOwner(app.name, chosen, versions);
+  const before = chosen && findChangeTo(chosen)?.before;
   if (chosen === undefined || shown === undefined) return app;
   return { ...app, ...shown, ...(before && { before }), ...(keepsVersion(chosen, history) && { keepsVersion: true }) };
 }
 
 /**
  * A change may not list the tags of Helm values, so such a tag must also be known from before. After a further commit,
- * `formerTags` can have the tags of a change that has not run.
+ * `previousTags` can have the tags of a change that has not run.
  */
-function keepsVersion({ kind, version, isSetInValues }: Version, { moved, formerTags = [], rollout }: VersionHistory): boolean {
+function keepsVersion(
+  { kind, version, isSetInValues }: Version,
+  { changed, previousTags = [], rollout }: VersionHistory,
+): boolean {
   const hadTag = ({ name }: BundleChange) =>
     rollout.targetBundles?.byName.get(name)?.changedBy === rollout.key.commit &&
-    formerTags.some((it) => it.name === name && it.tags.some((tag) => tag.version === version));
-  const movesVersion = (change: BundleChange) => change.images !== undefined || chartMove(change).length > 0;
-  return moved.length > 0 && kind !== "pin" && !moved.some(movesVersion) && (isSetInValues !== true || moved.some(hadTag));
+    previousTags.some((it) => it.name === name && it.tags.some((tag) => tag.version === version));
+  const changesVersion = (change: BundleChange) => change.images !== undefined || getChartChanges(change).length > 0;
+  return (
+    changed.length > 0 && kind !== "pin" && !changed.some(changesVersion) && (isSetInValues !== true || changed.some(hadTag))
+  );
 }
 
 /** The chart versions that a change brought. For a bundle of several charts, `before` and `after` are comma-separated lists. */
-function chartMove({ chartVersion }: BundleChange): readonly BeforeAndAfter[] {
+function getChartChanges({ chartVersion }: BundleChange): readonly BeforeAndAfter[] {
   const [before = [], after = []] = [chartVersion?.before, chartVersion?.after].map((it) => it?.split(", "));
-  const left = before.filter((it) => !after.includes(it));
-  const came = after.filter((it) => !before.includes(it));
-  return came.map((it) => ({ before: came.length === 1 ? left.join(", ") : "", after: it }));
+  const removed = before.filter((it) => !after.includes(it));
+  const added = after.filter((it) => !before.includes(it));
+  return added.map((it) => ({ before: added.length === 1 ? removed.join(", ") : "", after: it }));
 }

@@ -1,10 +1,10 @@
-import { helmOpNameOf, objectNameOf } from "../fleet/helm-op.ts";
-import { ownerKeyOf } from "../fleet/platform-namespace.ts";
+import { getHelmOpName, getObjectName } from "../fleet/helm-op.ts";
+import { getNamespaceOwnerKey } from "../fleet/platform-namespace.ts";
 import type { AppName } from "../fleet/record.ts";
-import { appFolderOf, patternOf, stageFolderOf, stageWordIn, wordsOf } from "../fleet/stage-words.ts";
-import { repositoryKeyOf } from "../git/parse-repository.ts";
+import { findAppFolder, toStagePattern, findStageFolder, findStageWord, splitNameWords } from "../fleet/stage-names.ts";
+import { parseRepositoryKey } from "../git/parse-repository.ts";
 import type { StageLabels } from "./labels.ts";
-import { certainlyParted, parted, stageInPaths } from "./stage.ts";
+import { splitCertainStageName, splitStageName, findStageInPaths } from "./stage.ts";
 
 /** A GitRepo or HelmOp, as Fleet's object or one of its histories shows it. */
 export interface AppSource {
@@ -21,13 +21,13 @@ export interface AppSource {
   readonly isDivided?: boolean | undefined;
 }
 
-export interface Named<Source> {
+export interface NamedSource<Source> {
   readonly source: Source;
   readonly app: AppName;
 }
 
 /** `fleet-default/shop`. */
-export function gitRepoOf({ namespace, gitRepo }: Pick<AppSource, "namespace" | "gitRepo">): string {
+export function getSourceKey({ namespace, gitRepo }: Pick<AppSource, "namespace" | "gitRepo">): string {
   return `${namespace}/${gitRepo}`;
 }
 
@@ -35,36 +35,36 @@ export function gitRepoOf({ namespace, gitRepo }: Pick<AppSource, "namespace" | 
  * The namespace of a tenant that has no grant for the repository; otherwise "". Anybody can name any repository in a GitRepo, so
  * such a tenant's history is kept apart from those of other namespaces.
  */
-export function tenantOf({ namespace, isGranted }: Pick<AppSource, "namespace" | "isGranted">): string {
-  return isGranted === true ? "" : ownerKeyOf(namespace);
+export function getSourceTenant({ namespace, isGranted }: Pick<AppSource, "namespace" | "isGranted">): string {
+  return isGranted === true ? "" : getNamespaceOwnerKey(namespace);
 }
 
-export function wordsOfName(source: Pick<AppSource, "gitRepo">): readonly string[] {
-  return wordsOf(objectNameOf(source.gitRepo));
+export function splitSourceName(source: Pick<AppSource, "gitRepo">): readonly string[] {
+  return splitNameWords(getObjectName(source.gitRepo));
 }
 
 /**
  * Groups GitRepos into apps, and names the apps. A GitRepo with the label `signalman.dev/app` belongs to that app, and so do the
  * GitRepos whose guessed app has the same name.
  */
-export function groupedByApp<Member extends AppSource>(sources: readonly Member[]): Named<Member>[][] {
-  const staged = new Set([...Map.groupBy(sources, foldersOf)].filter(([, same]) => hasRevisions(same)).map(([key]) => key));
-  const guessed = joined(sources, (it) => guessedKeys(it, staged)).flatMap((members, index) => {
-    const name = guessedName(members);
+export function groupGitReposByApp<Member extends AppSource>(sources: readonly Member[]): NamedSource<Member>[][] {
+  const staged = new Set([...Map.groupBy(sources, getFoldersKey)].filter(([, same]) => hasRevisions(same)).map(([key]) => key));
+  const guessed = groupBySharedKeys(sources, (it) => guessGroupKeys(it, staged)).flatMap((members, index) => {
+    const name = guessAppName(members);
     return members.map((source) => ({ source, index, name }));
   });
-  const labelled = new Set(sources.flatMap((it) => (it.labels?.app === undefined ? [] : labelKeys(it, it.labels.app))));
-  const apps = joined(guessed, ({ source, index, name }) =>
+  const labelled = new Set(sources.flatMap((it) => (it.labels?.app === undefined ? [] : getLabelKeys(it, it.labels.app))));
+  const apps = groupBySharedKeys(guessed, ({ source, index, name }) =>
     source.labels?.app === undefined
-      ? [String(index), ...labelKeys(source, name).filter((it) => labelled.has(it))]
-      : labelKeys(source, source.labels.app),
+      ? [String(index), ...getLabelKeys(source, name).filter((it) => labelled.has(it))]
+      : getLabelKeys(source, source.labels.app),
   );
   return apps.map((app) => {
     const members = app.map((it) => it.source);
     const name = members.find((it) => it.labels?.app !== undefined)?.labels?.app ?? app[0]?.name ?? "";
     const hasSiblings = members.length > 1;
     return members.map((source) => {
-      const stage = source.labels?.stage ?? guessedStage(source, { name, hasSiblings });
+      const stage = source.labels?.stage ?? guessStage(source, { name, hasSiblings });
       return { source, app: { name, ...(stage && { stage }) } };
     });
   });
@@ -74,36 +74,36 @@ export function groupedByApp<Member extends AppSource>(sources: readonly Member[
  * The stage is what the GitRepo's name has beyond the app's name: `prod` for `shop-prod`. If that is no usual name of a stage, a
  * usual name in the GitRepo's `paths` is preferred.
  */
-function guessedStage(source: AppSource, { name, hasSiblings }: { name: string; hasSiblings: boolean }): string | undefined {
-  const words = wordsOfName(source);
-  const lost = without(words, wordsOf(name));
-  const parts = parted((source.isDivided === true && lost.length === 0 ? words : lost).join("-"));
-  const isStage = parts !== undefined && (parts.isLast || parts.isOnlyStage || (hasSiblings && lost.length > 0));
+function guessStage(source: AppSource, { name, hasSiblings }: { name: string; hasSiblings: boolean }): string | undefined {
+  const words = splitSourceName(source);
+  const extraWords = subtractWords(words, splitNameWords(name));
+  const parts = splitStageName((source.isDivided === true && extraWords.length === 0 ? words : extraWords).join("-"));
+  const isStage = parts !== undefined && (parts.isLast || parts.isUnambiguous || (hasSiblings && extraWords.length > 0));
   if (isStage) return parts.stage;
-  const isShortened = hasSiblings && source.labels?.app === undefined && lost.length < words.length;
-  return stageInPaths(source.paths ?? [], { hasSiblings }) ?? (isShortened ? lost.join("-") : undefined);
+  const isShortened = hasSiblings && source.labels?.app === undefined && extraWords.length < words.length;
+  return findStageInPaths(source.paths ?? [], { hasSiblings }) ?? (isShortened ? extraWords.join("-") : undefined);
 }
 
 /** The namespace and the name without its stage. GitRepos of different repositories are one app only if this key is equal. */
-export function stemKeyOf(source: Pick<AppSource, "namespace" | "gitRepo">): string {
-  return `${source.namespace}/${parted(objectNameOf(source.gitRepo))?.stem ?? wordsOfName(source).join("-")}`;
+export function getBaseNameKey(source: Pick<AppSource, "namespace" | "gitRepo">): string {
+  return `${source.namespace}/${splitStageName(getObjectName(source.gitRepo))?.baseName ?? splitSourceName(source).join("-")}`;
 }
 
 /**
  * The keys by which the label of an app joins GitRepos. It joins different namespaces only if both are the platform's, or if both
  * have a grant for the same repository.
  */
-function labelKeys(source: AppSource, app: string): readonly string[] {
+function getLabelKeys(source: AppSource, app: string): readonly string[] {
   const { namespace, repo } = source;
-  const scopes = [[ownerKeyOf(namespace)], [tenantOf(source), repositoryKeyOf(repo) || namespace]];
+  const scopes = [[getNamespaceOwnerKey(namespace)], [getSourceTenant(source), parseRepositoryKey(repo) || namespace]];
   return scopes.map((it) => JSON.stringify([app.toLowerCase(), ...it]));
 }
 
 /** A key that is equal for GitRepos that read the same folders. Each HelmOp has its own key, because many apps share a chart. */
-function foldersOf(source: AppSource): string {
+function getFoldersKey(source: AppSource): string {
   const { repo, paths = [], namespace, gitRepo } = source;
-  if (repo === "" || helmOpNameOf(gitRepo) !== null) return `${namespace}/${gitRepo}`;
-  return JSON.stringify([tenantOf(source), repositoryKeyOf(repo), paths.toSorted()]);
+  if (repo === "" || getHelmOpName(gitRepo) !== null) return `${namespace}/${gitRepo}`;
+  return JSON.stringify([getSourceTenant(source), parseRepositoryKey(repo), paths.toSorted()]);
 }
 
 /** True if the GitRepos follow different branches, or one is pinned. Equal pins count too, or a promotion would split the app. */
@@ -112,27 +112,27 @@ function hasRevisions(sources: readonly AppSource[]): boolean {
 }
 
 /** Two GitRepos that have one of these keys in common are stages of one app. */
-function guessedKeys(source: AppSource, staged: ReadonlySet<string>): readonly string[] {
+function guessGroupKeys(source: AppSource, staged: ReadonlySet<string>): readonly string[] {
   const { namespace, gitRepo, repo, paths = [], labels } = source;
-  const kind = helmOpNameOf(gitRepo) === null ? "GitRepo" : "HelmOp";
-  const repository = [tenantOf(source), repositoryKeyOf(repo) || namespace];
-  const words = wordsOfName(source);
-  const word = stageWordIn(words);
-  const stem = (word ? [...word.before, ...word.after] : words).join("-");
-  const folders = paths.map((it) => stageFolderOf(it)?.pattern ?? ownStageBlanked(it, labels?.stage));
+  const kind = getHelmOpName(gitRepo) === null ? "GitRepo" : "HelmOp";
+  const repository = [getSourceTenant(source), parseRepositoryKey(repo) || namespace];
+  const words = splitSourceName(source);
+  const word = findStageWord(words);
+  const baseName = (word ? [...word.before, ...word.after] : words).join("-");
+  const folders = paths.map((it) => findStageFolder(it)?.pattern ?? maskStageFolder(it, labels?.stage));
   const keys = {
-    revisions: staged.has(foldersOf(source)) && [foldersOf(source)],
+    revisions: staged.has(getFoldersKey(source)) && [getFoldersKey(source)],
     folders: folders.some((it) => it.includes("*")) && [...repository, folders.toSorted()],
-    nameAndFolders: [...repository, paths.toSorted(), stem],
-    nameInRepository: stem !== "" && word?.isCertain !== false && [...repository, namespace, stem],
-    name: stem !== "" && word?.isCertain === true && [namespace, stem],
-    pattern: word !== undefined && [namespace, patternOf(word), stem === "" && repository],
+    nameAndFolders: [...repository, paths.toSorted(), baseName],
+    nameInRepository: baseName !== "" && word?.isCertain !== false && [...repository, namespace, baseName],
+    name: baseName !== "" && word?.isCertain === true && [namespace, baseName],
+    pattern: word !== undefined && [namespace, toStagePattern(word), baseName === "" && repository],
   };
   return Object.entries(keys).flatMap(([name, key]) => (key === false ? [] : JSON.stringify([name, kind, key])));
 }
 
 /** Replaces the folder that is named like the GitRepo's stage label by `*`: `shop/blue` gives `shop/*` for the stage blue. */
-function ownStageBlanked(path: string, stage = ""): string {
+function maskStageFolder(path: string, stage = ""): string {
   const names = path.toLowerCase().split("/");
   return names.map((it) => (it === stage.toLowerCase() ? "*" : it)).join("/");
 }
@@ -141,36 +141,36 @@ function ownStageBlanked(path: string, stage = ""): string {
  * The app's name is made of the words that all its GitRepos' names have: `shop` for `shop-stg` and `prd-shop`. Without such words
  * it is the app's folder in `paths`, or else the first GitRepo's name that is more than a stage.
  */
-function guessedName(sources: readonly AppSource[]): string {
+function guessAppName(sources: readonly AppSource[]): string {
   const [first] = sources as [AppSource];
-  const withoutStage = (name: string) => certainlyParted(name)?.stem ?? name;
-  if (sources.every((it) => it.gitRepo === first.gitRepo)) return withoutStage(objectNameOf(first.gitRepo));
-  const common = commonWords(sources.map(wordsOfName)).join("-");
-  const folders = (first.paths ?? []).map(appFolderOf);
+  const withoutStage = (name: string) => splitCertainStageName(name)?.baseName ?? name;
+  if (sources.every((it) => it.gitRepo === first.gitRepo)) return withoutStage(getObjectName(first.gitRepo));
+  const common = findCommonWords(sources.map(splitSourceName)).join("-");
+  const folders = (first.paths ?? []).map(findAppFolder);
   const candidates = [
-    parted(common)?.stem === "" ? "" : withoutStage(common),
-    ...(sources.every((it) => foldersOf(it) === foldersOf(first)) ? [] : folders),
-    ...sources.map((it) => parted(objectNameOf(it.gitRepo))?.stem ?? objectNameOf(it.gitRepo)),
+    splitStageName(common)?.baseName === "" ? "" : withoutStage(common),
+    ...(sources.every((it) => getFoldersKey(it) === getFoldersKey(first)) ? [] : folders),
+    ...sources.map((it) => splitStageName(getObjectName(it.gitRepo))?.baseName ?? getObjectName(it.gitRepo)),
     ...folders,
-    repositoryKeyOf(first.repo).split(/[/ ]/).at(-1),
+    parseRepositoryKey(first.repo).split(/[/ ]/).at(-1),
   ];
-  return candidates.find(Boolean) ?? objectNameOf(first.gitRepo);
+  return candidates.find(Boolean) ?? getObjectName(first.gitRepo);
 }
 
 /** The words of the first list that every list has, as often as every list has them. */
-export function commonWords([first = [], ...others]: readonly (readonly string[])[]): readonly string[] {
-  return others.reduce((common, words) => without(common, without(common, words)), first);
+export function findCommonWords([first = [], ...others]: readonly (readonly string[])[]): readonly string[] {
+  return others.reduce((common, words) => subtractWords(common, subtractWords(common, words)), first);
 }
 
 /** `words`, with one occurrence less for each of `taken`. */
-export function without(words: readonly string[], taken: readonly string[]): readonly string[] {
+export function subtractWords(words: readonly string[], taken: readonly string[]): readonly string[] {
   return taken.reduce((left, it) => (left.includes(it) ? left.toSpliced(left.indexOf(it), 1) : left), words);
 }
 
 /** Groups the items that share a key, directly or through other items (union-find). Each group keeps the items' order. */
-export function joined<Item>(items: readonly Item[], keysOf: (item: Item) => readonly string[]): Item[][] {
+export function groupBySharedKeys<Item>(items: readonly Item[], keysOf: (item: Item) => readonly string[]): Item[][] {
   const parents = items.map((_, index) => index);
-  const rootOf = (start: number) => {
+  const findRoot = (start: number) => {
     let index = start;
     for (let parent = parents[index] ?? index; parent !== index; parent = parents[index] ?? index) {
       // Halving each path that is walked keeps the next walk short.
@@ -182,8 +182,8 @@ export function joined<Item>(items: readonly Item[], keysOf: (item: Item) => rea
   const lastWithKey = new Map<string, number>();
   for (const [index, item] of items.entries())
     for (const key of keysOf(item)) {
-      parents[rootOf(index)] = rootOf(lastWithKey.get(key) ?? index);
+      parents[findRoot(index)] = findRoot(lastWithKey.get(key) ?? index);
       lastWithKey.set(key, index);
     }
-  return [...Map.groupBy(items, (_, index) => rootOf(index)).values()];
+  return [...Map.groupBy(items, (_, index) => findRoot(index)).values()];
 }

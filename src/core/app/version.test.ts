@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Version } from "../fleet/version.ts";
-import { withMovedFirst } from "../history/state-after.ts";
-import { appVersionOf } from "./version.ts";
+import { sortUpdatedImagesFirst } from "../history/update-state.ts";
+import { selectAppVersion } from "./version.ts";
 
 /** `shop@1 redis:7 ^v2` is a chart, an image and a pin. */
 const versionsOf = (text: string) =>
@@ -11,7 +11,7 @@ const versionsOf = (text: string) =>
   });
 
 const shown = (app: string, versions: readonly Version[] | undefined) => {
-  const { of = "", version = "none" } = appVersionOf(app, versions) ?? {};
+  const { of = "", version = "none" } = selectAppVersion(app, versions) ?? {};
   return `${of} ${version}`.trim();
 };
 
@@ -34,6 +34,6 @@ test.each([
 test("the image that the last change moved comes first in a history, and does not become the app's version", () => {
   const changed = [{ name: "shop", images: [{ name: "api", before: "1", after: "2" }] }];
   const changes = { added: [], changed, removed: [], addedCount: 0, changedCount: 1, removedCount: 0 };
-  const { versions } = withMovedFirst({ versions: versionsOf("shop:1 api:2") }, [{}, { changes }]);
+  const { versions } = sortUpdatedImagesFirst({ versions: versionsOf("shop:1 api:2") }, [{}, { changes }]);
   expect([versions[0], shown("shop", versions)]).toEqual([{ kind: "image", name: "api", version: "2", isMoved: true }, "1"]);
 });

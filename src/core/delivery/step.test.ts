@@ -4,17 +4,17 @@ import { sampleRollout, sampleRule } from "../../../test/support/samples/rollout
 import { step } from "../../../test/support/samples/step-delivery.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { Rollout } from "../verdict/rollout.ts";
-import { consider } from "../reports/commits/consider.ts";
+import { reconcileStream } from "../reports/commits/reconcile-stream.ts";
 import type { DeliveryEffect } from "./stream/effect.ts";
-import { orphan, sweepOrphans, orphanKeptMs } from "../reports/commits/orphan.ts";
-import type { Outcome } from "./stream/outcome.ts";
+import { orphanStream, sweepOrphans, orphanKeptMs } from "../reports/commits/orphan.ts";
+import type { SendOutcome } from "./stream/outcome.ts";
 import { newDeliveryState } from "./stream/state.ts";
-import { type DeliveryInput, dueMs } from "./step.ts";
-import { unpark } from "./sending/unpark.ts";
+import { type DeliveryInput, getDeliveryDueMs } from "./step.ts";
+import { unparkStreams } from "./sending/unpark.ts";
 import { changeStream } from "./stream/change.ts";
 
-const delivered: Outcome = { kind: "delivered" };
-const refused: Outcome = { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 };
+const delivered: SendOutcome = { kind: "delivered" };
+const refused: SendOutcome = { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 };
 
 /** Drives core/delivery by hand: every save succeeds at once, sends are collected until they are answered. */
 class Driver {
@@ -30,8 +30,8 @@ class Driver {
   }
 
   look(rollout: Rollout): void {
-    const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
-    this.#perform(consider(this.state, { rule: this.rule, rollout, memory: "", knowledge }, this.now).effects);
+    const graph = { relation: () => "ahead" as const, ...withoutLandings };
+    this.#perform(reconcileStream(this.state, { rule: this.rule, rollout, memory: "", graph }, this.now).effects);
     this.feed(null);
   }
 
@@ -39,14 +39,14 @@ class Driver {
     this.#perform(step(this.state, input, this.now));
   }
 
-  answer(outcome: Outcome): void {
+  answer(outcome: SendOutcome): void {
     const send = this.sends.at(-1);
     if (send !== undefined) this.feed({ kind: "sent", stream: send.stream, outcome });
   }
 
   /** Lets the next due thing happen. */
   tick(): void {
-    this.now = dueMs(this.state);
+    this.now = getDeliveryDueMs(this.state);
     this.feed(null);
   }
 
@@ -201,7 +201,7 @@ describe("delivery", () => {
     driver.look(sampleRollout("a", "failed"));
     driver.answer({ kind: "park", code: "SecretMissing", reason: "no such Secret" });
     expect(driver.sends).toHaveLength(1);
-    unpark(driver.state, () => true, driver.now);
+    unparkStreams(driver.state, () => true, driver.now);
     driver.feed(null);
     expect(driver.sends).toHaveLength(2);
   });
@@ -213,7 +213,7 @@ describe("delivery", () => {
     driver.look(sampleRollout("a", "failed"));
     driver.tick();
     expect(driver.sends).toHaveLength(1);
-    unpark(driver.state, () => true, driver.now);
+    unparkStreams(driver.state, () => true, driver.now);
     driver.feed(null);
     expect(driver.sends.map((it) => it.message.event)).toEqual(["GitRepoDeploying", "GitRepoFailed"]);
   });
@@ -245,7 +245,7 @@ describe("delivery", () => {
     driver.look(sampleRollout("b", "ready"));
     driver.answer(delivered);
     expect(driver.sends.at(-1)?.message.commitResults).toEqual([{ commit: "a", result: "deployed", isRevised: true }]);
-    expect([...driver.state.streams.values()][0]?.journal.turns.map((it) => it.shows)).toEqual(["deployed", "ended"]);
+    expect([...driver.state.streams.values()][0]?.journal.commits.map((it) => it.shows)).toEqual(["deployed", "ended"]);
   });
 
   test("a GitRepo that is deleted leaves nothing pending, and its stream is forgotten after a day", () => {
@@ -253,7 +253,7 @@ describe("delivery", () => {
     driver.look(sampleRollout("a", "deploying"));
     driver.answer(delivered);
     const [stream] = driver.state.streams.values();
-    if (stream !== undefined) orphan(driver.state, { stream, reason: "removed" }, driver.now);
+    if (stream !== undefined) orphanStream(driver.state, { stream, reason: "removed" }, driver.now);
     driver.feed(null);
     expect(driver.sends.at(-1)?.message.commitResults).toEqual([{ commit: "a", result: "removed" }]);
     driver.answer(delivered);
@@ -268,7 +268,7 @@ describe("delivery", () => {
     driver.look(sampleRollout("a", "deploying"));
     driver.answer(delivered);
     const [stream] = driver.state.streams.values();
-    if (stream !== undefined) orphan(driver.state, { stream, reason: "removed" }, driver.now);
+    if (stream !== undefined) orphanStream(driver.state, { stream, reason: "removed" }, driver.now);
     driver.feed(null);
     driver.answer(delivered);
     sweepOrphans(driver.state, () => false, driver.now);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { clusterNotification, notification, rulesOf } from "../../../test/modules/notifications/make-notification.ts";
-import { accountKey } from "./account.ts";
+import { getAccountKey } from "./account.ts";
 
 const ghes = "https://ghes.example.com/api/v3";
 const platform = clusterNotification(`
@@ -74,7 +74,7 @@ test("accounts are equal if their GitHub and Secret are equal", () => {
     accountOf(changed("auth: { appSecretRef: { name: app } }")),
     accountOf(changed("auth: { tokenSecretRef: { name: app, key: token } }")),
     accountOf(changed("auth: { tokenSecretRef: { name: app, key: other } }")),
-  ].map((it) => (it ? accountKey(it) : ""));
+  ].map((it) => (it ? getAccountKey(it) : ""));
   expect(new Set(keys).size).toBe(keys.length);
-  expect(accountKey(accountOf(platform) as NonNullable<ReturnType<typeof accountOf>>)).toBe(keys[0]);
+  expect(getAccountKey(accountOf(platform) as NonNullable<ReturnType<typeof accountOf>>)).toBe(keys[0]);
 });

@@ -1,14 +1,14 @@
 import { z } from "zod";
-import { secretOf, type SecretReference } from "../fields/secret-reference.ts";
-import { type Site, withSshHost } from "./host.ts";
+import { toSecretReference, type SecretReference } from "../fields/secret-reference.ts";
+import { type HostUrls, addSshHost } from "./host.ts";
 import { type HostName, hostNames, hosts } from "./hosts.ts";
-import { chosenHost, type WrittenHosts } from "./written-host.ts";
+import { findConfiguredHost, type HostSpecs } from "./host-spec.ts";
 
 const secretReference = z.object({ namespace: z.string(), name: z.string(), key: z.string() });
 
 /** The stored form of an account. After the Notification is gone, the same account can still close its pending marks. */
 export const storedAccount = z.object({
-  /** Absent for the kind of host on which Signalman has its own account. Read it with `hostNameOf`. */
+  /** Absent for the kind of host on which Signalman has its own account. Read it with `getAccountHostName`. */
   host: z.enum(hostNames).exactOptional(),
   /** The address as written, without a trailing slash; "" for the server of Signalman's own account. */
   apiUrl: z.string(),
@@ -29,50 +29,50 @@ export type HostCredentials = HostAccount["credentials"];
 export type IsOwnHost = (host: string) => boolean;
 
 /** The account of a destination; null if it names none. `namespace` is the default for its Secrets. */
-export function accountOf(destination: WrittenHosts, namespace: string): HostAccount | null {
-  const host = chosenHost(destination);
+export function buildHostAccount(destination: HostSpecs, namespace: string): HostAccount | null {
+  const host = findConfiguredHost(destination);
   if (host === null) return null;
-  const { auth: { tokenSecretRef, appSecretRef } = {}, apiUrl = "", sshHost, tls } = host.written;
-  const place = {
+  const { auth: { tokenSecretRef, appSecretRef } = {}, apiUrl = "", sshHost, tls } = host.spec;
+  const server = {
     ...(!hosts[host.name].hasOwnAccount && { host: host.name }),
     apiUrl: apiUrl.replace(/\/+$/, ""),
     ...(sshHost !== undefined && { sshHost }),
-    ...(tls !== undefined && { ca: secretOf(tls.caSecretRef, namespace) }),
+    ...(tls !== undefined && { ca: toSecretReference(tls.caSecretRef, namespace) }),
   };
   if (tokenSecretRef !== undefined)
-    return { ...place, credentials: { kind: "token", token: secretOf(tokenSecretRef, namespace) } };
+    return { ...server, credentials: { kind: "token", token: toSecretReference(tokenSecretRef, namespace) } };
   if (appSecretRef === undefined) return null;
-  const entry = (key: string) => secretOf({ ...appSecretRef, key }, namespace);
-  return { ...place, credentials: { kind: "app", appId: entry("appId"), privateKey: entry("privateKey") } };
+  const entry = (key: string) => toSecretReference({ ...appSecretRef, key }, namespace);
+  return { ...server, credentials: { kind: "app", appId: entry("appId"), privateKey: entry("privateKey") } };
 }
 
-export function hostNameOf(account: HostAccount | null): HostName {
+export function getAccountHostName(account: HostAccount | null): HostName {
   return account?.host ?? "github";
 }
 
 /** The name of the account's host in messages. */
-export function hostTitleOf(account: HostAccount | null): string {
-  return hosts[hostNameOf(account)].title;
+export function getHostTitle(account: HostAccount | null): string {
+  return hosts[getAccountHostName(account)].title;
 }
 
 /** The account's server; null if it is the one in Signalman's settings. */
-export function siteOf(account: HostAccount | null): Site | null {
+export function getAccountUrls(account: HostAccount | null): HostUrls | null {
   if (account === null || account.apiUrl === "") return null;
-  return withSshHost(hosts[hostNameOf(account)].siteOf(account.apiUrl), account.sshHost);
+  return addSshHost(hosts[getAccountHostName(account)].getUrls(account.apiUrl), account.sshHost);
 }
 
-export function secretOfAccount({ credentials }: HostAccount): SecretReference {
+export function getAccountSecret({ credentials }: HostAccount): SecretReference {
   return credentials.kind === "token" ? credentials.token : credentials.privateKey;
 }
 
 /** Identifies an account, ignoring its `ca`. The key holds the name of a Secret, never its content. */
-export function accountKey(account: HostAccount): string {
+export function getAccountKey(account: HostAccount): string {
   const { host, apiUrl, sshHost, credentials } = account;
-  const { namespace, name, key } = secretOfAccount(account);
+  const { namespace, name, key } = getAccountSecret(account);
   return [host, apiUrl, sshHost, credentials.kind, `${namespace}/${name}/${key}`].filter((it) => it !== undefined).join(" ");
 }
 
 /** True if all accounts use the same server. */
 export function areOnOneHost(accounts: readonly (HostAccount | null)[]): boolean {
-  return new Set(accounts.map((it) => `${hostNameOf(it)} ${siteOf(it)?.apiUrl ?? ""}`)).size <= 1;
+  return new Set(accounts.map((it) => `${getAccountHostName(it)} ${getAccountUrls(it)?.apiUrl ?? ""}`)).size <= 1;
 }

@@ -1,10 +1,17 @@
 import { z } from "zod";
-import { type CelRule, checked, type Complaint, complainOfChoice, dnsNamePattern, text } from "../fields/shared-schemas.ts";
+import {
+  type CelRule,
+  addValidation,
+  type FieldError,
+  validateExactlyOne,
+  dnsNamePattern,
+  createTextSchema,
+} from "../fields/shared-schemas.ts";
 import type { SecretSchema } from "../fields/secret-schema.ts";
 import { type HostName, hosts } from "./hosts.ts";
-import type { ChosenHost, WrittenHost } from "./written-host.ts";
+import type { ConfiguredHost, HostSpec } from "./host-spec.ts";
 
-const sshHost = text({
+const sshHost = createTextSchema({
   max: 253,
   pattern: dnsNamePattern,
   code: "InvalidName",
@@ -12,7 +19,7 @@ const sshHost = text({
 }).describe("Host in the GitRepos' SSH URLs, if it differs from the apiUrl host.");
 
 /** The schema of a host's field: a destination that writes to the GitRepo's own repository. */
-export function hostSchema(name: HostName, secret: SecretSchema): z.ZodType<WrittenHost> {
+export function createHostSchema(name: HostName, secret: SecretSchema): z.ZodType<HostSpec> {
   const { title, kinds, authSchema, apiUrlSchema } = hosts[name];
   const choices = Object.keys(kinds);
   const names = choices.join(", ");
@@ -27,9 +34,9 @@ export function hostSchema(name: HostName, secret: SecretSchema): z.ZodType<Writ
       })
       .describe("TLS settings for apiUrl."),
   };
-  return checked(z.strictObject(fields).partial(), {
-    complain: (written) =>
-      complainOfChoice(written, {
+  return addValidation(z.strictObject(fields).partial(), {
+    validate: (spec) =>
+      validateExactlyOne(spec, {
         code: "DestinationType",
         owner: name,
         choices,
@@ -48,16 +55,20 @@ export function hostSchema(name: HostName, secret: SecretSchema): z.ZodType<Writ
  * Checks an account after all levels are merged. `apiUrl` needs `auth`, or an author of Notifications could have Signalman's
  * credentials sent to any server. `tls` and `sshHost` need `apiUrl`, because all destinations share the server of the settings.
  */
-export function complainOfAccount({ name, written: { apiUrl, auth, tls, sshHost } }: ChosenHost): readonly Complaint[] {
+export function validateAccount({ name, spec: { apiUrl, auth, tls, sshHost } }: ConfiguredHost): readonly FieldError[] {
   const { title, hasOwnAccount } = hosts[name];
-  const complaints: Complaint[] = [];
-  const add = (code: Complaint["code"], field: string, message: string) =>
-    complaints.push({ code, path: [name, field], message });
-  const orSet = (variable: string) => (hasOwnAccount ? ` For the default ${title}, set ${variable} for signalman run.` : "");
+  const errors: FieldError[] = [];
+  const add = (code: FieldError["code"], field: string, message: string) => errors.push({ code, path: [name, field], message });
+  const formatSettingHint = (variable: string) =>
+    hasOwnAccount ? ` For the default ${title}, set ${variable} for signalman run.` : "";
   if (apiUrl === undefined && !hasOwnAccount)
     add("MissingField", "apiUrl", `${name} requires the URL of the ${title} instance. Add ${name}.apiUrl.`);
   else if (apiUrl === undefined && sshHost !== undefined)
-    add("UnusedField", "sshHost", `${name}.sshHost requires ${name}.apiUrl. Add it, or remove sshHost.${orSet("GHE_SSH_HOST")}`);
+    add(
+      "UnusedField",
+      "sshHost",
+      `${name}.sshHost requires ${name}.apiUrl. Add it, or remove sshHost.${formatSettingHint("GHE_SSH_HOST")}`,
+    );
   if (auth === undefined && !hasOwnAccount)
     add("MissingField", "auth", `${name} requires a token. Add ${name}.auth.tokenSecretRef.`);
   else if (auth === undefined && apiUrl !== undefined) {
@@ -65,14 +76,14 @@ export function complainOfAccount({ name, written: { apiUrl, auth, tls, sshHost 
     add("MissingField", "auth", `${name}.apiUrl requires ${name}.auth: ${why}. Add ${name}.auth, or remove apiUrl.`);
   }
   if (tls !== undefined && apiUrl?.startsWith("https://") !== true) {
-    const remedy = `Add ${name}.apiUrl, or remove tls.${orSet("NODE_EXTRA_CA_CERTS")}`;
+    const remedy = `Add ${name}.apiUrl, or remove tls.${formatSettingHint("NODE_EXTRA_CA_CERTS")}`;
     add("UnusedField", "tls", `${name}.tls requires an apiUrl that starts with https://. ${remedy}`);
   }
-  return complaints;
+  return errors;
 }
 
-/** `complainOfAccount` for the API server, on a destination that inherits nothing. */
-export function accountCel(name: HostName): readonly CelRule[] {
+/** `validateAccount` for the API server, on a destination that inherits nothing. */
+export function buildAccountCel(name: HostName): readonly CelRule[] {
   const has = (field: string) => `has(self.${name}.${field})`;
   const rules = [
     {

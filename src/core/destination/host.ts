@@ -4,7 +4,7 @@ import type { HostConfig } from "./kinds.ts";
 import type { HostKind } from "./kind.ts";
 
 /** A kind of git host, as a Notification names it. Its requests are made in src/hosts/. */
-export interface Host {
+export interface HostDefinition {
   /** The name in messages: "GitLab". */
   readonly title: string;
   /** The character before a pull request's number in a text. */
@@ -19,15 +19,15 @@ export interface Host {
   readonly hasOwnAccount: boolean;
   readonly apiUrlSchema: z.ZodType;
   readonly authSchema: (secret: SecretSchema) => z.ZodType;
-  readonly siteOf: (apiUrl: string) => Site;
+  readonly getUrls: (apiUrl: string) => HostUrls;
 }
 
 interface OfferedKind extends Pick<HostKind<z.ZodType, HostConfig>, "schema" | "onByDefault"> {
-  readonly config: (written: never) => HostConfig;
+  readonly config: (spec: never) => HostConfig;
 }
 
 /** The addresses of one git server. */
-export interface Site {
+export interface HostUrls {
   /** Base of the REST API, without a slash at its end. */
   readonly apiUrl: string;
   /** Base URL of the web pages. */
@@ -37,6 +37,6 @@ export interface Site {
 }
 
 /** Adds the name under which the server is reached by SSH; "" for none. */
-export function withSshHost(site: Site, sshHost = ""): Site {
-  return sshHost === "" ? site : { ...site, hosts: new Set([...site.hosts, sshHost.toLowerCase()]) };
+export function addSshHost(urls: HostUrls, sshHost = ""): HostUrls {
+  return sshHost === "" ? urls : { ...urls, hosts: new Set([...urls.hosts, sshHost.toLowerCase()]) };
 }

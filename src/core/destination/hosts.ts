@@ -1,4 +1,4 @@
-import type { Host } from "./host.ts";
+import type { HostDefinition } from "./host.ts";
 import { type HostName, hostNames } from "./host-names.ts";
 import { gitea } from "./hosts/gitea.ts";
 import { github } from "./hosts/github.ts";
@@ -6,4 +6,4 @@ import { gitlab } from "./hosts/gitlab.ts";
 
 export { type HostName, hostNames };
 
-export const hosts = { github, gitea, gitlab } as const satisfies Readonly<Record<HostName, Host>>;
+export const hosts = { github, gitea, gitlab } as const satisfies Readonly<Record<HostName, HostDefinition>>;

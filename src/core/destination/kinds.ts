@@ -1,4 +1,4 @@
-import type { CommitPlace } from "./kind.ts";
+import type { MarkScope } from "./kind.ts";
 import { checkRun } from "./kinds/check-run.ts";
 import { commitStatus } from "./kinds/commit-status.ts";
 import { deployment } from "./kinds/deployment.ts";
@@ -31,14 +31,14 @@ export function isWebhook(config: DestinationConfig): config is WebhookConfig {
 }
 
 /** The name of this configuration's mark on a commit; "" if its kind has no `naming`. */
-export function placeName(config: DestinationConfig, place: CommitPlace): string {
+export function formatMarkName(config: DestinationConfig, scope: MarkScope): string {
   if (!isOnHost(config)) return "";
-  const nameOf = hostKinds[config.type].naming?.nameOf as ((config: HostConfig, place: CommitPlace) => string) | undefined;
-  return nameOf?.(config, place) ?? "";
+  const getName = hostKinds[config.type].naming?.getName as ((config: HostConfig, scope: MarkScope) => string) | undefined;
+  return getName?.(config, scope) ?? "";
 }
 
 /** A minimal configuration for closing the marks with this name. "" stands for the default name. */
-export function closingConfig(type: HostKindName, name: string): HostConfig {
+export function buildClosingConfig(type: HostKindName, name: string): HostConfig {
   const { config, naming } = hostKinds[type];
-  return config(name === "" ? {} : (naming?.written(name) ?? {}));
+  return config(name === "" ? {} : (naming?.toSpec(name) ?? {}));
 }

@@ -1,6 +1,6 @@
-import { shellCommand } from "../text/shell-command.ts";
+import { buildShellCommand } from "../text/shell-command.ts";
 import type { Repository } from "../git/relation.ts";
-import type { Site } from "./host.ts";
+import type { HostUrls } from "./host.ts";
 import type { HostName } from "./hosts.ts";
 
 // These sentences say why a destination has no account for a repository. The condition of a Notification has them before the first
@@ -14,17 +14,17 @@ export const exclusionAdvice =
   "If it is a third-party repository, suspend this destination for the GitRepo in an override (docs/reference/git-hosts.md#third-party-repositories)";
 
 /** For a repository that is on none of the hosts of a GitHub account. */
-export function notOnGitHubText(repository: Repository, hosts: Site["hosts"]): string {
-  return `Signalman connects to GitHub on ${[...hosts].join(", ")}, not to ${repository.host}. ${remedyFor(repository)}. ${exclusionAdvice}`;
+export function describeNotOnGitHub(repository: Repository, hosts: HostUrls["hosts"]): string {
+  return `Signalman connects to GitHub on ${[...hosts].join(", ")}, not to ${repository.host}. ${suggestRemedy(repository)}. ${exclusionAdvice}`;
 }
 
 /** For a repository that is not on the server of a Gitea or GitLab account. */
-export function notOnServerText({ host }: Repository, { name, site }: { name: HostName; site: Site }): string {
+export function describeNotOnServer({ host }: Repository, { name, site }: { name: HostName; site: HostUrls }): string {
   return `The repository is on ${host}, but ${name}.apiUrl points to ${site.webUrl}. If these are the same server, set ${name}.sshHost: ${host}. Otherwise, exclude the GitRepo with spec.gitRepos`;
 }
 
 /** The recipe for a host that has no destination of its own. These are known by their hosts, and on a company's own server by their paths. */
-export function recipeFor({ host, owner }: Repository): { readonly title: string; readonly name: string } | null {
+export function findHostRecipe({ host, owner }: Repository): { readonly title: string; readonly name: string } | null {
   const recipe = (title: string, name: string) => ({ title, name });
   if (/(?:^|\.)(?:dev\.azure|visualstudio)\.com$/.test(host) || /(?:^|\/)_git$/.test(owner))
     return recipe("Azure DevOps", "azure-devops");
@@ -33,9 +33,9 @@ export function recipeFor({ host, owner }: Repository): { readonly title: string
   return null;
 }
 
-function remedyFor(repository: Repository): string {
-  const recipe = recipeFor(repository);
+function suggestRemedy(repository: Repository): string {
+  const recipe = findHostRecipe(repository);
   if (recipe !== null)
-    return `For a status on ${recipe.title}, use the recipe printed by: ${shellCommand(["signalman", "recipe", recipe.name])}`;
+    return `For a status on ${recipe.title}, use the recipe printed by: ${buildShellCommand(["signalman", "recipe", recipe.name])}`;
   return "If that is its SSH host name, set GHE_SSH_HOST, or sshHost next to apiUrl. For other hosts, use a gitea or gitlab destination, or a recipe for Azure DevOps and Bitbucket";
 }

@@ -1,33 +1,33 @@
 import { type DestinationConfig, isWebhook } from "./kinds.ts";
-import { templatesReading } from "./templates-reading.ts";
+import { findTemplatesUsing } from "./templates-reading.ts";
 
 /** Caches, because these are asked for each message that waits, and for each silent cluster. */
 const [addresses, pagers] = [new WeakMap<DestinationConfig, string>(), new WeakMap<DestinationConfig, boolean>()];
 
 /** What tells two receivers apart. A pager has one URL for all its services, and a key for each. */
-export function addressOf(config: DestinationConfig): string {
+export function getReceiverAddress(config: DestinationConfig): string {
   if (!isWebhook(config)) return "";
-  const known =
+  const cached =
     addresses.get(config) ?? JSON.stringify([config.urlSecret ?? config.url, config.query, config.channel, config.auth]);
-  addresses.set(config, known);
-  return known;
+  addresses.set(config, cached);
+  return cached;
 }
 
 /** True if a failure opens something at the receiver that only a later message closes: an alert with a key, or an issue. */
 export function isPager(config: DestinationConfig): boolean {
-  const known =
+  const cached =
     pagers.get(config) ??
-    (isWebhook(config) && (config.followUp?.per === "failure" || templatesReading("alertKey", config).length > 0));
-  pagers.set(config, known);
-  return known;
+    (isWebhook(config) && (config.followUp?.per === "failure" || findTemplatesUsing("alertKey", config).length > 0));
+  pagers.set(config, cached);
+  return cached;
 }
 
 /** True if a resolve at one destination also serves the other. A pager's body makes its keys, so those lines must be the same too. */
 export function isSameReceiver(one: DestinationConfig, other: DestinationConfig): boolean {
-  return addressOf(one) === addressOf(other) && keyLinesOf(one) === keyLinesOf(other);
+  return getReceiverAddress(one) === getReceiverAddress(other) && getAlertKeyLines(one) === getAlertKeyLines(other);
 }
 
-function keyLinesOf(config: DestinationConfig): string {
-  const lines = templatesReading("alertKey", config).flatMap((it) => it.split("\n"));
+function getAlertKeyLines(config: DestinationConfig): string {
+  const lines = findTemplatesUsing("alertKey", config).flatMap((it) => it.split("\n"));
   return lines.flatMap((it) => (it.includes("alertKey") ? it.trim() : [])).join("\n");
 }

@@ -2,15 +2,15 @@ import { isTemplate } from "../template/is-template.ts";
 import { type DestinationConfig, isWebhook } from "./kinds.ts";
 
 /** The templates of a webhook's first request that name this field of the event. */
-export function templatesReading(
+export function findTemplatesUsing(
   field: "app" | "alertKey" | "stage" | "production",
   config: DestinationConfig,
 ): readonly string[] {
-  const written = isWebhook(config) ? [config.url, config.body, config.channel ?? "", ...Object.values(config.headers)] : [];
-  return written.filter((it) => isTemplate(it) && new RegExp(`\\b${field}\\b`).test(it));
+  const sources = isWebhook(config) ? [config.url, config.body, config.channel ?? "", ...Object.values(config.headers)] : [];
+  return sources.filter((it) => isTemplate(it) && new RegExp(`\\b${field}\\b`).test(it));
 }
 
 /** True if the receiver gets the event's data, and so may read any field. */
-export function getsWholeEvent(config: DestinationConfig): boolean {
+export function receivesWholeEvent(config: DestinationConfig): boolean {
   return isWebhook(config) && config.format !== "template";
 }

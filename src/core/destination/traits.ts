@@ -6,7 +6,7 @@ const history: DestinationTraits = { ...noTraits, followsText: "rarely", namesPu
 const ownTraits = { webhook, history };
 
 /** Returns the behaviour of a type of destination. `type` is "" for a restored stream that has no rule yet. */
-export function traitsOf(type: DestinationConfig["type"] | ""): DestinationTraits {
+export function getDestinationTraits(type: DestinationConfig["type"] | ""): DestinationTraits {
   if (type === "") return noTraits;
   return isHostKind(type) ? hostKinds[type].traits : ownTraits[type];
 }

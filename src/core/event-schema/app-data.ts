@@ -8,11 +8,11 @@ const listedApp = z.strictObject({
 
 const ownStages = z.array(z.string()).describe("Stages of this app, if they differ between apps").optional();
 
-/** How bad an app's failure is. See `Harm` in core/app/health.ts. */
-export const harms = ["edited", "down", "blocked"] as const;
+/** How bad an app's failure is. See `Severity` in core/app/health.ts. */
+export const failureSeverities = ["edited", "down", "blocked"] as const;
 
 export const harmSchema = z
-  .enum(["", ...harms])
+  .enum(["", ...failureSeverities])
   .describe(
     'Severity of the failure that an app event reports or resolves: drift from git (edited), any other app failure (down), or a commit that Fleet cannot apply (blocked). For other events, "" (omitted in format: event)',
   );

@@ -6,7 +6,7 @@ import { eventTypes } from "./event-types.ts";
 
 const time = z.string().describe("ISO 8601, UTC: 2026-11-23T12:00:00.000Z");
 const sha = z.string().describe("Full commit SHA");
-const names = (which: string) => z.array(z.string()).describe(`Names of the first 3 clusters that ${which}, sorted`);
+const clusterNames = (which: string) => z.array(z.string()).describe(`Names of the first 3 clusters that ${which}, sorted`);
 
 const stage = z.string().describe('Stage name (the last, if there are several). If unknown, "" (omitted in format: event)');
 const stages = z.array(z.string()).describe("Stages affected by the event, in order. `when` is evaluated for each stage");
@@ -23,10 +23,10 @@ const clusters = z
     failed: z.number().int().describe("Clusters that failed"),
     offline: z.number().int().describe("Clusters where the commit is not ready and the agent is offline or has never checked in"),
     paused: z.number().int().describe("Clusters that remain on an earlier commit because deployment is paused"),
-    updatingNames: names("are updating"),
-    failedNames: names("failed"),
-    offlineNames: names("are offline"),
-    pausedNames: names("are paused"),
+    updatingNames: clusterNames("are updating"),
+    failedNames: clusterNames("failed"),
+    offlineNames: clusterNames("are offline"),
+    pausedNames: clusterNames("are paused"),
   })
   .describe("The number of clusters in each state");
 
@@ -178,7 +178,7 @@ export const eventDataSchema = z.strictObject({
 export type EventData = z.infer<typeof eventDataSchema>;
 
 /** The data that templates and CEL read: the event plus the annotations, which are sent only if a template names them. */
-export const seenDataSchema = eventDataSchema.extend({
+export const filterDataSchema = eventDataSchema.extend({
   ...appDataSchema.shape,
   harm: harmSchema,
   stage,
@@ -201,10 +201,10 @@ export const seenDataSchema = eventDataSchema.extend({
     })
     .describe(eventDataSchema.shape.gitRepo.description ?? ""),
 });
-export type SeenData = z.infer<typeof seenDataSchema>;
+export type FilterData = z.infer<typeof filterDataSchema>;
 
 /** The data that a template reads: the documented object, plus the envelope fields of `format: event`. */
-export const templateContextSchema = seenDataSchema.extend({
+export const templateContextSchema = filterDataSchema.extend({
   timestamp: time,
   stream: z.string().describe("Stream name, also sent in the signalman-stream header"),
   sequence: z

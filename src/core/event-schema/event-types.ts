@@ -17,7 +17,7 @@ export function isAppEvent(event: string): event is AppEvent {
 }
 
 /** True for the events that say that an outcome is still to come. */
-export function isUnderWayEvent(event: string): boolean {
+export function isInProgressEvent(event: string): boolean {
   return ["GitRepoDeploying", "GitRepoWaiting", "AppDeploying", "AppWaiting", "AppWarning"].includes(event);
 }
 

@@ -7,14 +7,14 @@ export interface PartialFields {
   /** The events that can have a value there. In all others the fields are always empty. */
   readonly events: readonly EventType[];
   /** Those events in words. */
-  readonly owners: string;
+  readonly eventsText: string;
   /** True if the other events have null there, so that a filter fails when it reads further. */
   readonly isNull?: true;
 }
 
-const about = (...subjects: string[]) => eventTypes.filter((type) => subjects.some((it) => type.startsWith(it)));
-const ofGitRepos = about("GitRepo", "Bundle", "App");
-const ofRollouts = [
+const eventsAbout = (...subjects: string[]) => eventTypes.filter((type) => subjects.some((it) => type.startsWith(it)));
+const gitRepoEvents = eventsAbout("GitRepo", "Bundle", "App");
+const rolloutEvents = [
   "GitRepoDeploying",
   "GitRepoWaiting",
   "GitRepoReady",
@@ -23,20 +23,20 @@ const ofRollouts = [
   "GitRepoDegraded",
   "GitRepoRemoved",
 ] as const;
-const rolloutsAndApps = { events: [...ofRollouts, ...appEvents], owners: "app events and GitRepo rollout events" };
-const listed = (...events: EventType[]) => ({ events, owners: events.join(", ") });
+const rolloutsAndApps = { events: [...rolloutEvents, ...appEvents], eventsText: "app events and GitRepo rollout events" };
+const onlyEvents = (...events: EventType[]) => ({ events, eventsText: events.join(", ") });
 
 /** Which events have which fields. Warnings rest on this, so an event is listed even if it has the field only rarely. */
 export const partialFields: readonly PartialFields[] = [
-  { names: ["cluster"], events: about("Bundle", "Cluster"), owners: "bundle and cluster events", isNull: true },
-  { names: ["bundle"], events: about("Bundle"), owners: "bundle events", isNull: true },
-  { names: ["app", "apps", "appCount", "harm"], events: appEvents, owners: "app events" },
-  { names: ["alertKey"], events: about("App", "Cluster"), owners: "app and cluster events" },
-  { names: ["gitRepo"], events: ofGitRepos, owners: "GitRepo, bundle and app events" },
+  { names: ["cluster"], events: eventsAbout("Bundle", "Cluster"), eventsText: "bundle and cluster events", isNull: true },
+  { names: ["bundle"], events: eventsAbout("Bundle"), eventsText: "bundle events", isNull: true },
+  { names: ["app", "apps", "appCount", "harm"], events: appEvents, eventsText: "app events" },
+  { names: ["alertKey"], events: eventsAbout("App", "Cluster"), eventsText: "app and cluster events" },
+  { names: ["gitRepo"], events: gitRepoEvents, eventsText: "GitRepo, bundle and app events" },
   {
     names: ["commit", "commitUrl"],
-    events: ofGitRepos.filter((it) => it !== "GitRepoAdded"),
-    owners: "GitRepo, bundle and app events other than GitRepoAdded",
+    events: gitRepoEvents.filter((it) => it !== "GitRepoAdded"),
+    eventsText: "GitRepo, bundle and app events other than GitRepoAdded",
   },
   { names: ["commitAuthor", "commitMessage", "compareUrl", "rolledBackFrom", "pullRequests", "mentions"], ...rolloutsAndApps },
   { names: ["rollout.clusters", "rollout.bundles", "rollout.waitingFor"], ...rolloutsAndApps },
@@ -44,13 +44,13 @@ export const partialFields: readonly PartialFields[] = [
   {
     names: ["previousCommit"],
     events: [...rolloutsAndApps.events, "GitRepoBehind"],
-    owners: `GitRepoBehind, ${rolloutsAndApps.owners}`,
+    eventsText: `GitRepoBehind, ${rolloutsAndApps.eventsText}`,
   },
-  { names: ["lastDeployedCommit"], events: ofRollouts, owners: "GitRepo rollout events" },
-  { names: ["rolledBackTo"], ...listed("GitRepoRolledBack") },
+  { names: ["lastDeployedCommit"], events: rolloutEvents, eventsText: "GitRepo rollout events" },
+  { names: ["rolledBackTo"], ...onlyEvents("GitRepoRolledBack") },
   {
     names: ["rollout.failure"],
-    ...listed(
+    ...onlyEvents(
       "GitRepoFailed",
       "GitRepoDegraded",
       "GitRepoUnreadable",

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { durationPattern, formatDuration, parseDuration } from "./duration.ts";
-import { found } from "./found.ts";
-import { text } from "./shared-schemas.ts";
+import { formatFoundValue } from "./format-value.ts";
+import { createTextSchema } from "./shared-schemas.ts";
 
 /** The length of a duration such as `1h30m`. Every allowed duration fits. */
 const durationTextMax = 20;
@@ -10,23 +10,23 @@ const durationTextMax = 20;
 const celDuration =
   "self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) : duration(self)";
 
-/** True for a schema that `durationText` made. */
-export function isDurationText(schema: z.core.$ZodType | null): boolean {
+/** True for a schema that `createDurationSchema` made. */
+export function isDurationSchema(schema: z.core.$ZodType | null): boolean {
   return schema !== null && z.globalRegistry.get(schema)?.["pattern"] === durationPattern;
 }
 
 /** A duration string between two bounds (milliseconds, both included). */
-export function durationText({ minMs, maxMs }: { minMs: number; maxMs: number }): z.ZodString {
+export function createDurationSchema({ minMs, maxMs }: { minMs: number; maxMs: number }): z.ZodString {
   const [min, max] = [formatDuration(minMs), formatDuration(maxMs)];
-  return text({
+  return createTextSchema({
     max: durationTextMax,
     pattern: durationPattern,
     code: "InvalidDuration",
     allowed: 'a valid duration. Use integers with the units d, h, m, s or ms, largest unit first: "15s", "1h30m"',
-    complain: (value) => {
+    validate: (value) => {
       const ms = parseDuration(value) ?? -1;
       if (ms >= minMs && ms <= maxMs) return null;
-      return { code: "DurationOutOfRange", message: `${found(value)} is out of range; expected ${min} to ${max}.` };
+      return { code: "DurationOutOfRange", message: `${formatFoundValue(value)} is out of range; expected ${min} to ${max}.` };
     },
     cel: [
       {

@@ -1,12 +1,12 @@
 /** Days, hours, minutes, seconds, milliseconds, each at most once and in this order. `parseDuration` also refuses "". */
 export const durationPattern = "^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$";
 
-const form = new RegExp(durationPattern);
+const durationRegExp = new RegExp(durationPattern);
 const unitsMs = [86_400_000, 3_600_000, 60_000, 1_000, 1];
 
 /** `1h30m` → 5,400,000 ms; null for an invalid duration. A day has 24 hours. */
 export function parseDuration(text: string): number | null {
-  const parts = text === "" ? null : form.exec(text);
+  const parts = text === "" ? null : durationRegExp.exec(text);
   if (parts === null) return null;
   return unitsMs.reduce((sum, unitMs, index) => sum + Number.parseInt(parts[index + 1] ?? "0", 10) * unitMs, 0);
 }

@@ -6,13 +6,13 @@ export interface SecretReference {
   readonly key: string;
 }
 
-export interface WrittenSecret {
+export interface SecretRefSpec {
   readonly namespace?: string | undefined;
   readonly name: string;
   readonly key: string;
 }
 
 /** Completes a reference to a Secret. `namespace` is the default. */
-export function secretOf(written: WrittenSecret, namespace: string): SecretReference {
-  return { namespace: written.namespace ?? namespace, name: written.name, key: written.key };
+export function toSecretReference(spec: SecretRefSpec, namespace: string): SecretReference {
+  return { namespace: spec.namespace ?? namespace, name: spec.name, key: spec.key };
 }

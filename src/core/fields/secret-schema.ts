@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { limits } from "../limits.ts";
-import type { WrittenSecret } from "./secret-reference.ts";
-import { namespaceName, objectName, text } from "./shared-schemas.ts";
+import type { SecretRefSpec } from "./secret-reference.ts";
+import { namespaceNameSchema, createObjectNameSchema, createTextSchema } from "./shared-schemas.ts";
 
-const key = text({
+const key = createTextSchema({
   max: limits.globLengthMax,
   pattern: "^[-._a-zA-Z0-9]+$",
   code: "InvalidName",
@@ -11,7 +11,7 @@ const key = text({
 });
 
 const fields = {
-  name: objectName().describe("Name of the Secret."),
+  name: createObjectNameSchema().describe("Name of the Secret."),
   key: key.describe("Key in the Secret."),
 };
 
@@ -19,11 +19,14 @@ const fields = {
 export const secretSchema = z.strictObject(fields);
 
 /** A ClusterNotification has no namespace, so it must name the Secret's namespace. */
-export const clusterSecretSchema = z.strictObject({ namespace: namespaceName.describe("Namespace of the Secret."), ...fields });
+export const clusterSecretSchema = z.strictObject({
+  namespace: namespaceNameSchema.describe("Namespace of the Secret."),
+  ...fields,
+});
 
 export type SecretSchema = typeof secretSchema | typeof clusterSecretSchema;
 
 /** A reference to a Secret whose keys have fixed names. It has a `namespace` field if `secret` has one. */
-export function secretWithoutKey(secret: SecretSchema): z.ZodType<Omit<WrittenSecret, "key">> {
+export function omitSecretKey(secret: SecretSchema): z.ZodType<Omit<SecretRefSpec, "key">> {
   return "namespace" in secret.shape ? clusterSecretSchema.omit({ key: true }) : secretSchema.omit({ key: true });
 }

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { limits } from "../limits.ts";
 import type { ProblemCode } from "./problem-codes.ts";
-import { printable } from "./found.ts";
+import { quotePrintable } from "./format-value.ts";
 
 /** A CEL validation rule for the API server. `fieldPath` names the checked field, relative to the rule's schema. */
 export interface CelRule {
@@ -11,7 +11,7 @@ export interface CelRule {
 }
 
 /** An error in a value. `path` is relative to the schema that found it. */
-export interface Complaint {
+export interface FieldError {
   readonly code: ProblemCode;
   readonly path?: readonly (string | number)[];
   readonly message: string;
@@ -20,15 +20,15 @@ export interface Complaint {
 }
 
 /**
- * Adds checks to a schema. `complain` finds a value's errors, for `check` and at run time. `cel` gives the API server the same
+ * Adds checks to a schema. `validate` finds a value's errors, for `check` and at run time. `cel` gives the API server the same
  * checks, as far as CEL can express them. test/e2e/crds.test.ts compares the two.
  */
-export function checked<S extends z.ZodType>(
+export function addValidation<S extends z.ZodType>(
   schema: S,
-  { complain, cel = [] }: { complain: (value: z.output<S>) => readonly Complaint[]; cel?: readonly CelRule[] },
+  { validate, cel = [] }: { validate: (value: z.output<S>) => readonly FieldError[]; cel?: readonly CelRule[] },
 ): S {
   const refined = schema.superRefine((value, context) => {
-    for (const { code, path, message, at } of complain(value)) {
+    for (const { code, path, message, at } of validate(value)) {
       context.addIssue({ code: "custom", path: [...(path ?? [])], message, params: { code, at } });
     }
   });
@@ -43,49 +43,49 @@ interface Choice<Name extends string> {
 }
 
 /** Complains unless exactly one of the fields is set. */
-export function complainOfChoice<Name extends string>(
+export function validateExactlyOne<Name extends string>(
   value: { readonly [Field in Name]?: unknown },
   { code, owner, choices, remedy = "Keep one of them." }: Choice<Name>,
-): readonly Complaint[] {
+): readonly FieldError[] {
   const given = choices.filter((it) => value[it] !== undefined);
   if (given.length === 1) return [];
   if (given.length > 1)
-    return [{ code, message: `${owner} has ${given.length === 2 ? "both " : ""}${listed(given, "and")}. ${remedy}` }];
-  const none = choices.length === 2 ? `neither ${listed(choices, "nor")}` : `none of ${listed(choices, "and")}`;
+    return [{ code, message: `${owner} has ${given.length === 2 ? "both " : ""}${joinNames(given, "and")}. ${remedy}` }];
+  const none = choices.length === 2 ? `neither ${joinNames(choices, "nor")}` : `none of ${joinNames(choices, "and")}`;
   return [{ code, message: `${owner} has ${none}. Add one of them.` }];
 }
 
 /** "a, b and c" */
-function listed(names: readonly string[], joint: string): string {
-  return `${names.slice(0, -1).join(", ")} ${joint} ${names.at(-1)}`;
+function joinNames(names: readonly string[], conjunction: string): string {
+  return `${names.slice(0, -1).join(", ")} ${conjunction} ${names.at(-1)}`;
 }
 
 interface TextOptions {
   readonly min?: number;
   readonly max: number;
-  /** A regular expression that both the API server and Signalman check. `complain` may be stricter. */
+  /** A regular expression that both the API server and Signalman check. `validate` may be stricter. */
   readonly pattern?: string;
   readonly code: ProblemCode;
   /** The allowed values, as the end of the error message "… is not …". */
   readonly allowed: string;
   /** True if the text may hold a secret. Error messages then do not show it. */
   readonly isSecret?: boolean;
-  readonly complain?: (value: string) => Complaint | null;
+  readonly validate?: (value: string) => FieldError | null;
   readonly cel?: readonly CelRule[];
 }
 
 /** A string with bounds, a pattern, and an error that says what is allowed. */
-export function text(options: TextOptions): z.ZodString {
-  const { min = 1, max, pattern, code, allowed, isSecret = false, complain, cel = [] } = options;
-  const form = pattern === undefined ? null : new RegExp(pattern, "u");
-  const judge = (value: string): Complaint | null => {
+export function createTextSchema(options: TextOptions): z.ZodString {
+  const { min = 1, max, pattern, code, allowed, isSecret = false, validate, cel = [] } = options;
+  const regExp = pattern === undefined ? null : new RegExp(pattern, "u");
+  const findError = (value: string): FieldError | null => {
     const { length } = Array.from(value);
     if (length > max) return { code: "TooLong", message: `${length} characters; at most ${max} are allowed. Shorten it.` };
-    if (length >= min && (form === null || form.test(value))) return complain?.(value) ?? null;
-    const shown = isSecret ? "This" : printable(value);
+    if (length >= min && (regExp === null || regExp.test(value))) return validate?.(value) ?? null;
+    const shown = isSecret ? "This" : quotePrintable(value);
     return { code, message: `${length === 0 ? "An empty string" : shown} is not ${allowed}.` };
   };
-  const schema = checked(z.string(), { complain: (value) => [judge(value)].filter((it) => it !== null), cel });
+  const schema = addValidation(z.string(), { validate: (value) => [findError(value)].filter((it) => it !== null), cel });
   return schema.meta({
     ...(min > 0 && { minLength: min }),
     maxLength: max,
@@ -94,16 +94,16 @@ export function text(options: TextOptions): z.ZodString {
 }
 
 /** A list without duplicates; sent to the API server as a set. */
-export function setOf<S extends z.ZodType>(item: S, { max }: { max: number }): z.ZodArray<S> {
-  const schema = checked(z.array(item).min(1).max(max), {
-    complain: (values) => {
+export function createSetSchema<S extends z.ZodType>(item: S, { max }: { max: number }): z.ZodArray<S> {
+  const schema = addValidation(z.array(item).min(1).max(max), {
+    validate: (values) => {
       const seen = new Set<unknown>();
-      return values.flatMap((value, index): Complaint[] => {
+      return values.flatMap((value, index): FieldError[] => {
         if (!seen.has(value)) {
           seen.add(value);
           return [];
         }
-        const message = `${printable(String(value))} appears twice. Remove the duplicate.`;
+        const message = `${quotePrintable(String(value))} appears twice. Remove the duplicate.`;
         return [{ code: "DuplicateValue", path: [index], message }];
       });
     },
@@ -112,20 +112,20 @@ export function setOf<S extends z.ZodType>(item: S, { max }: { max: number }): z
 }
 
 /** A map of strings with at most `max` entries. */
-export function mapOf(
+export function createMapSchema(
   key: z.ZodString,
   value: z.ZodString,
   {
     max,
-    complain,
+    validate,
     cel,
-  }: { max: number; complain?: (map: Record<string, string>) => readonly Complaint[]; cel?: readonly CelRule[] },
+  }: { max: number; validate?: (map: Record<string, string>) => readonly FieldError[]; cel?: readonly CelRule[] },
 ): z.ZodRecord<z.ZodString, z.ZodString> {
-  const schema = checked(z.record(key, value), {
-    complain: (map) => {
+  const schema = addValidation(z.record(key, value), {
+    validate: (map) => {
       const count = Object.keys(map).length;
       if (count > max) return [{ code: "TooMany", message: `${count} entries; at most ${max} are allowed. Remove some.` }];
-      return complain?.(map) ?? [];
+      return validate?.(map) ?? [];
     },
     ...(cel !== undefined && { cel }),
   });
@@ -133,8 +133,8 @@ export function mapOf(
 }
 
 /** One label of a DNS name. `what` ends the error message "… is not …". */
-export function dnsLabel(what: string, max: number = limits.labelValueMax): z.ZodString {
-  return text({
+export function createDnsLabelSchema(what: string, max: number = limits.labelValueMax): z.ZodString {
+  return createTextSchema({
     max,
     pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$",
     code: "InvalidName",
@@ -142,13 +142,13 @@ export function dnsLabel(what: string, max: number = limits.labelValueMax): z.Zo
   });
 }
 
-export const namespaceName = dnsLabel("a valid namespace name");
+export const namespaceNameSchema = createDnsLabelSchema("a valid namespace name");
 
 export const dnsNamePattern = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$";
 
-/** The name of a Kubernetes object. `what` is as in `dnsLabel`. */
-export function objectName(what = "a Kubernetes name"): z.ZodString {
-  return text({
+/** The name of a Kubernetes object. `what` is as in `createDnsLabelSchema`. */
+export function createObjectNameSchema(what = "a Kubernetes name"): z.ZodString {
+  return createTextSchema({
     max: limits.globLengthMax,
     pattern: dnsNamePattern,
     code: "InvalidName",

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { bundle, bundleDeployment, cluster, gitRepo, job, shaOf } from "../../../bench/rollout-objects.ts";
 import { Inventory } from "./inventory.ts";
-import { project } from "./project.ts";
+import { projectObject } from "./project.ts";
 import type { FleetRecord, RecordChange } from "./record.ts";
 
 const rollout = { gitRepo: "shop", commit: shaOf("a"), repo: "https://github.com/acme/shop", clusters: ["c0"] };
 
 function put(object: { readonly metadata: object }, uid: string, fields: Partial<FleetRecord> = {}): RecordChange {
-  const record = project({ ...object, metadata: { ...object.metadata, uid } });
+  const record = projectObject({ ...object, metadata: { ...object.metadata, uid } });
   return { kind: "put", record: { ...record, ...fields } as FleetRecord };
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { annotationsOf } from "./annotations.ts";
+import { getUserAnnotations } from "./annotations.ts";
 
 test("users' annotations are kept, without passwords in URLs; tools' annotations and long ones are dropped", () => {
   const annotations = {
@@ -11,5 +11,8 @@ test("users' annotations are kept, without passwords in URLs; tools' annotations
     notes: "x".repeat(201),
     number: 7,
   };
-  expect(annotationsOf({ annotations })).toEqual({ channel: "#shop", "example.com/board": "https://board.example.com/shop" });
+  expect(getUserAnnotations({ annotations })).toEqual({
+    channel: "#shop",
+    "example.com/board": "https://board.example.com/shop",
+  });
 });

@@ -19,7 +19,7 @@ export class ChangeLog {
     return this.#base + this.#uids.length;
   }
 
-  note(uid: string): void {
+  add(uid: string): void {
     this.#uids.push(uid);
     if (this.#uids.length <= changesMax) return;
     const dropped = changesMax / 2;
@@ -28,7 +28,7 @@ export class ChangeLog {
   }
 
   /** The uids of the objects that changed after `version`; null if the log does not cover that version. */
-  since(version: number): ReadonlySet<string> | null {
+  getChangesSince(version: number): ReadonlySet<string> | null {
     if (version < this.#base || version > this.version) return null;
     return new Set(this.#uids.slice(version - this.#base));
   }

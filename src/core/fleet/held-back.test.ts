@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { heldBackOf } from "./held-back.ts";
+import { readHeldBackClusters } from "./held-back.ts";
 
 const spec = { targetCustomizationMode: "FirstMatch" };
 const summary = (count: number, waiting: readonly string[]) => ({
@@ -34,12 +34,12 @@ test.each([
 ])("partitions: %s", (...[, waiting, maxUnavailablePartitions, heldBack]) => {
   const partitions = waiting.map((it, index) => partition(`p${index}`, ...it));
   const status = { partitions, maxUnavailablePartitions, unavailablePartitions: maxUnavailablePartitions + 1 };
-  expect(heldBackOf({ spec, status })).toEqual(heldBack);
+  expect(readHeldBackClusters({ spec, status })).toEqual(heldBack);
 });
 
 test("before 0.16, clusters behind the stop may wait although they are counted as ready", () => {
   const status = { partitions: [partition("staging"), partition("prod")], unavailablePartitions: 1 };
-  expect(heldBackOf({ spec: {}, status })).toEqual({
+  expect(readHeldBackClusters({ spec: {}, status })).toEqual({
     partition: "staging",
     clusters: [],
     current: [],
@@ -50,20 +50,26 @@ test("before 0.16, clusters behind the stop may wait although they are counted a
 
 test("a cluster in no partition waits although Fleet has not stopped", () => {
   const status = { partitions: [partition("staging", "a")], summary: summary(3, ["a", "z"]) };
-  expect(heldBackOf({ spec, status })).toEqual({ partition: "", clusters: ["z"], current: [], missing: [], isComplete: true });
+  expect(readHeldBackClusters({ spec, status })).toEqual({
+    partition: "",
+    clusters: ["z"],
+    current: [],
+    missing: [],
+    isComplete: true,
+  });
 });
 
 test("behind the stop, a cluster that has applied what Fleet wants is known only from 0.16 on", () => {
   const prod = { count: 1, summary: { outOfSync: 1, nonReadyResources: [{ name: "z", bundleState: "OutOfSync" }] } };
   const status = { partitions: [partition("staging", "a"), prod], unavailablePartitions: 1 };
-  expect(heldBackOf({ spec, status })).toEqual({
+  expect(readHeldBackClusters({ spec, status })).toEqual({
     partition: "staging",
     clusters: [],
     current: ["z"],
     missing: [],
     isComplete: true,
   });
-  expect(heldBackOf({ spec: {}, status })?.current).toEqual([]);
+  expect(readHeldBackClusters({ spec: {}, status })?.current).toEqual([]);
 });
 
 test("behind the stop, a cluster that waits for a dependency has not got the change either", () => {
@@ -77,5 +83,5 @@ test("behind the stop, a cluster that waits for a dependency has not got the cha
     partitions: [partition("staging", "a"), { name: "prod", count: 2, summary: waiting }],
     unavailablePartitions: 1,
   };
-  expect(heldBackOf({ spec, status })).toMatchObject({ clusters: ["b"], isComplete: true });
+  expect(readHeldBackClusters({ spec, status })).toMatchObject({ clusters: ["b"], isComplete: true });
 });

@@ -1,10 +1,10 @@
-import { type RawObject, listOf, nameOf, numberOf, objectOf } from "./raw-value.ts";
+import { type RawObject, toArray, toName, toNumber, toObject } from "./raw-value.ts";
 
 /**
  * The clusters that a Bundle's rollout has not reached. Their BundleDeployments have the new commit's label and the old ids, so
  * after a change of options alone only the Bundle shows that they wait (fleet-facts §1.2, W4).
  */
-export interface HeldBack {
+export interface HeldBackClusters {
   /** The partition at which Fleet stopped; "" if the clusters are in no partition. Untrusted. */
   readonly partition: string;
   /** `namespace/name` of the clusters that are known to wait. */
@@ -18,10 +18,12 @@ export interface HeldBack {
 }
 
 /** Reads from a Bundle which clusters are held back; null if every cluster has the staged id that Fleet wants there. */
-export function heldBackOf({ spec, status }: { spec: RawObject; status: RawObject }): HeldBack | null {
-  const partitions = listOf(status["partitions"]).map(objectOf);
-  const stop = stopOf(status, partitions);
-  const unreached = [...partitions.slice(stop + 1).map(waitingIn), outsideOf(status, partitions)].filter((it) => it.total > 0);
+export function readHeldBackClusters({ spec, status }: { spec: RawObject; status: RawObject }): HeldBackClusters | null {
+  const partitions = toArray(status["partitions"]).map(toObject);
+  const stopIndex = findStopIndex(status, partitions);
+  const unreached = [...partitions.slice(stopIndex + 1).map(readWaitingClusters), findUnpartitioned(status, partitions)].filter(
+    (it) => it.total > 0,
+  );
   if (unreached.length === 0) return null;
   const clusters = unreached.flatMap((it) => it.names);
   // No object shows Fleet's version. This field has a default from 0.16 on, the first version that counts by the wanted id.
@@ -30,9 +32,9 @@ export function heldBackOf({ spec, status }: { spec: RawObject; status: RawObjec
   const current = countsByWantedId ? unreached.flatMap((it) => it.current) : [];
   const missing = unreached.flatMap((it) => it.missing);
   if (isComplete && clusters.length + current.length + missing.length === 0) return null;
-  const stopped = partitions[stop];
+  const stopped = partitions[stopIndex];
   return {
-    partition: stopped === undefined ? "" : nameOf(stopped["name"]) || String(stop + 1),
+    partition: stopped === undefined ? "" : toName(stopped["name"]) || String(stopIndex + 1),
     clusters,
     current,
     missing,
@@ -41,48 +43,48 @@ export function heldBackOf({ spec, status }: { spec: RawObject; status: RawObjec
 }
 
 /** The index of the last partition that Fleet is known to have staged; Infinity if it did not stop. */
-function stopOf(status: RawObject, partitions: readonly RawObject[]): number {
-  const allowed = numberOf(status["maxUnavailablePartitions"]);
-  if (numberOf(status["unavailablePartitions"]) <= allowed) return Infinity;
+function findStopIndex(status: RawObject, partitions: readonly RawObject[]): number {
+  const allowed = toNumber(status["maxUnavailablePartitions"]);
+  if (toNumber(status["unavailablePartitions"]) <= allowed) return Infinity;
   const unavailable = partitions.flatMap((it, index) => (isUnavailable(it) ? [index] : []));
   // If too few partitions look unavailable, their counts are outdated. Fleet staged at least `allowed + 1` before it stopped.
   return unavailable[allowed] ?? allowed;
 }
 
 function isUnavailable(partition: RawObject): boolean {
-  const summary = objectOf(partition["summary"]);
-  const available = numberOf(summary["ready"]) + numberOf(summary["modified"]);
-  return numberOf(partition["count"]) - available > numberOf(partition["maxUnavailable"]);
+  const summary = toObject(partition["summary"]);
+  const available = toNumber(summary["ready"]) + toNumber(summary["modified"]);
+  return toNumber(partition["count"]) - available > toNumber(partition["maxUnavailable"]);
 }
 
 /** Of `total` clusters, `count` have not applied the id that Fleet wants there. */
-interface Waiting {
+interface WaitingClusters {
   readonly total: number;
   readonly count: number;
   readonly names: readonly string[];
-  /** `current` and `missing` mean the same as in `HeldBack`. */
+  /** `current` and `missing` mean the same as in `HeldBackClusters`. */
   readonly current: readonly string[];
   readonly missing: readonly string[];
 }
 
-function waitingIn(counted: RawObject): Waiting {
-  const summary = objectOf(counted["summary"]);
-  const listed = listOf(summary["nonReadyResources"]).map(objectOf);
-  const namesIn = (...states: unknown[]) =>
-    listed.filter((it) => states.includes(it["bundleState"])).map((it) => nameOf(it["name"]));
+function readWaitingClusters(counted: RawObject): WaitingClusters {
+  const summary = toObject(counted["summary"]);
+  const listed = toArray(summary["nonReadyResources"]).map(toObject);
+  const listNames = (...states: unknown[]) =>
+    listed.filter((it) => states.includes(it["bundleState"])).map((it) => toName(it["name"]));
   return {
-    total: numberOf(counted["count"] ?? summary["desiredReady"]),
+    total: toNumber(counted["count"] ?? summary["desiredReady"]),
     // Before Fleet 0.16.2, a cluster that waits for a dependency counted as ErrApplied.
-    count: numberOf(summary["waitApplied"]) + numberOf(summary["errApplied"]) + numberOf(summary["waitingForDependency"]),
-    names: namesIn("WaitApplied", "ErrApplied", "WaitingForDependency"),
-    current: namesIn("OutOfSync", "NotReady"),
-    missing: namesIn("Pending"),
+    count: toNumber(summary["waitApplied"]) + toNumber(summary["errApplied"]) + toNumber(summary["waitingForDependency"]),
+    names: listNames("WaitApplied", "ErrApplied", "WaitingForDependency"),
+    current: listNames("OutOfSync", "NotReady"),
+    missing: listNames("Pending"),
   };
 }
 
 /** The clusters that match no named partition. Fleet never stages anything for them. */
-function outsideOf(status: RawObject, partitions: readonly RawObject[]): Waiting {
-  return partitions.map(waitingIn).reduce(
+function findUnpartitioned(status: RawObject, partitions: readonly RawObject[]): WaitingClusters {
+  return partitions.map(readWaitingClusters).reduce(
     (rest, { total, count, names, current, missing }) => ({
       total: rest.total - total,
       count: rest.count - count,
@@ -90,6 +92,6 @@ function outsideOf(status: RawObject, partitions: readonly RawObject[]): Waiting
       current: rest.current.filter((it) => !current.includes(it)),
       missing: rest.missing.filter((it) => !missing.includes(it)),
     }),
-    waitingIn(status),
+    readWaitingClusters(status),
   );
 }

@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { parseRepository } from "../git/parse-repository.ts";
 import { parseSourceName } from "./helm-op.ts";
-import { project } from "./project.ts";
+import { projectObject } from "./project.ts";
 
 const metadata = { uid: "u", namespace: "fleet-default", name: "shop", generation: 2 };
 const refusal = { type: "Accepted", status: "False", message: "could not get a chart version: no tag matches 9.9.9" };
 
 function helmOp(helm: object, status: object = {}) {
-  const record = project({ kind: "HelmOp", metadata, spec: { helm }, status });
+  const record = projectObject({ kind: "HelmOp", metadata, spec: { helm }, status });
   if (record?.kind !== "GitRepo") throw new Error("a HelmOp is to the core a GitRepo");
   return record;
 }
@@ -57,8 +57,8 @@ describe("a HelmOp as the core sees it", () => {
   test("it belongs to the shard of its Bundle, which gets only spec.labels", () => {
     const labels = { "fleet.cattle.io/shard-ref": "east" };
     const helmOp = { kind: "HelmOp", metadata: { ...metadata, labels } };
-    expect(project({ ...helmOp, spec: {} })).toMatchObject({ shard: "" });
-    expect(project({ ...helmOp, spec: { labels } })).toMatchObject({ shard: "east" });
+    expect(projectObject({ ...helmOp, spec: {} })).toMatchObject({ shard: "" });
+    expect(projectObject({ ...helmOp, spec: { labels } })).toMatchObject({ shard: "east" });
   });
 
   test("without any version, the reason is given", () => {
@@ -69,7 +69,7 @@ describe("a HelmOp as the core sees it", () => {
   test("its objects are distinguished from those of a GitRepo with the same name", () => {
     const of = (label: string, spec: object = {}) => {
       const labels = { [`fleet.cattle.io/${label}`]: "shop", "fleet.cattle.io/commit": "4f2a91c" };
-      const record = project({ kind: "Bundle", metadata: { ...metadata, labels }, spec });
+      const record = projectObject({ kind: "Bundle", metadata: { ...metadata, labels }, spec });
       return record?.kind === "Bundle" ? [record.gitRepoName, record.commit] : null;
     };
     expect(of("repo-name")).toEqual(["shop", "4f2a91c"]);

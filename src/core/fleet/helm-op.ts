@@ -1,4 +1,4 @@
-import { type RawObject, nameOf, urlOf } from "./raw-value.ts";
+import { type RawObject, toName, toSafeUrl } from "./raw-value.ts";
 import type { FleetKind, FleetObjectKind } from "./record.ts";
 
 /**
@@ -11,15 +11,15 @@ const versionMax = 64;
 const listedVersionsMax = 4;
 
 /** What sentences call a source and its commits. */
-export interface Terms {
+export interface SourceTerms {
   readonly source: "GitRepo" | "HelmOp";
   readonly commit: "commit" | "version";
 }
 
-export const gitTerms: Terms = { source: "GitRepo", commit: "commit" };
+export const gitTerms: SourceTerms = { source: "GitRepo", commit: "commit" };
 
-export function termsOf(recordName: string): Terms {
-  return helmOpNameOf(recordName) === null ? gitTerms : { source: "HelmOp", commit: "version" };
+export function getSourceTerms(recordName: string): SourceTerms {
+  return getHelmOpName(recordName) === null ? gitTerms : { source: "HelmOp", commit: "version" };
 }
 
 /**
@@ -28,14 +28,14 @@ export function termsOf(recordName: string): Terms {
 export function parseSourceName(text: string): { readonly namespace: string; readonly name: string } | null {
   const [, namespace, helmOp, name] = /^([^/\s]+)\/([hH]elm[oO]ps?\/)?([^/\s]+)$/.exec(text) ?? [];
   if (namespace === undefined || name === undefined) return null;
-  return { namespace, name: helmOp === undefined ? name : helmOpRecordName(name) };
+  return { namespace, name: helmOp === undefined ? name : toHelmOpRecordName(name) };
 }
 
 /** Like `parseSourceName`, and also takes the forms of kubectl: NAME, gitrepo/NAME and helmop/NAME. Their namespace is "". */
 export function parseSourceNameOrBare(text: string): ReturnType<typeof parseSourceName> {
   const [, kind = "", name] = /^(?:(gitrepo|helmop)s?(?:\.fleet\.cattle\.io)?\/)?([^/\s]+)$/i.exec(text) ?? [];
   if (name === undefined) return parseSourceName(text);
-  return { namespace: "", name: kind.toLowerCase() === "helmop" ? helmOpRecordName(name) : name };
+  return { namespace: "", name: kind.toLowerCase() === "helmop" ? toHelmOpRecordName(name) : name };
 }
 
 /** Like `parseSourceNameOrBare`, but the word before a slash is always a namespace, also if it is `gitrepos`. */
@@ -44,43 +44,43 @@ export function parseFullOrBareName(text: string): ReturnType<typeof parseSource
 }
 
 /** The kind of the record that an object of this kind makes. */
-export function recordKindOf(kind: FleetObjectKind): FleetKind {
+export function toRecordKind(kind: FleetObjectKind): FleetKind {
   return kind === "HelmOp" ? "GitRepo" : kind;
 }
 
-export function helmOpRecordName(name: string): string {
+export function toHelmOpRecordName(name: string): string {
   return `${prefix}${name}`;
 }
 
 /** `metadata.name` of the HelmOp that a record's name stands for; null for the name of a GitRepo. */
-export function helmOpNameOf(recordName: string): string | null {
+export function getHelmOpName(recordName: string): string | null {
   return recordName.startsWith(prefix) ? recordName.slice(prefix.length) : null;
 }
 
 /** The name that a GitRepo or HelmOp has in Kubernetes: `postgres` for the record `helmop/postgres`. */
-export function objectNameOf(recordName: string): string {
-  return helmOpNameOf(recordName) ?? recordName;
+export function getObjectName(recordName: string): string {
+  return getHelmOpName(recordName) ?? recordName;
 }
 
 /** "HelmOp" or "GitRepo", for texts that name the kind. */
-export function sourceKindOf(recordName: string): Terms["source"] {
-  return termsOf(recordName).source;
+export function getSourceKind(recordName: string): SourceTerms["source"] {
+  return getSourceTerms(recordName).source;
 }
 
 /** The record name of the GitRepo or HelmOp that owns a Bundle or BundleDeployment; "" if neither does. */
-export function sourceNameOf(labels: RawObject): string {
-  const gitRepo = nameOf(labels["fleet.cattle.io/repo-name"]);
-  const helmOp = nameOf(labels["fleet.cattle.io/fleet-helm-name"]);
-  return gitRepo === "" && helmOp !== "" ? helmOpRecordName(helmOp) : gitRepo;
+export function readSourceName(labels: RawObject): string {
+  const gitRepo = toName(labels["fleet.cattle.io/repo-name"]);
+  const helmOp = toName(labels["fleet.cattle.io/fleet-helm-name"]);
+  return gitRepo === "" && helmOp !== "" ? toHelmOpRecordName(helmOp) : gitRepo;
 }
 
-/** The label selector for the Bundles and BundleDeployments of which `sourceNameOf` gives this name. */
-export function sourceSelectorOf(recordName: string): string {
-  const helmOp = helmOpNameOf(recordName);
+/** The label selector for the Bundles and BundleDeployments of which `readSourceName` gives this name. */
+export function buildSourceSelector(recordName: string): string {
+  const helmOp = getHelmOpName(recordName);
   return helmOp === null ? `fleet.cattle.io/repo-name=${recordName}` : `fleet.cattle.io/fleet-helm-name=${helmOp}`;
 }
 
-export interface Chart {
+export interface HelmChart {
   /** `oci://registry.example.com/charts/shop`, or address and chart: `https://charts.example.com shop`. Never a git address. */
   readonly name: string;
   /** As written: "1.2.3", "1.x" or "" for the newest one. */
@@ -91,31 +91,31 @@ export interface Chart {
 }
 
 /** The chart of `spec.helm`. A tarball's version is only in its file name, so its address changes and is left out of `name`. */
-export function chartOf(helm: RawObject): Chart {
-  const [repo, chart] = [urlOf(helm["repo"]).replace(/\/+$/, ""), urlOf(helm["chart"])];
+export function readHelmChart(helm: RawObject): HelmChart {
+  const [repo, chart] = [toSafeUrl(helm["repo"]).replace(/\/+$/, ""), toSafeUrl(helm["chart"])];
   const [, name, version] = /([^/]+?)(?:-(v?\d+\.\d[^/]*))?\.tgz$/i.exec(chart) ?? [];
   if (name !== undefined) return { name, version: version ?? name, isExact: true, isTarball: true };
-  const written = nameOf(helm["version"]);
+  const specVersion = toName(helm["version"]);
   return {
     name: [repo, chart].filter((it) => it !== "").join(" "),
-    version: written,
-    isExact: isExact(written),
+    version: specVersion,
+    isExact: isExactVersion(specVersion),
     isTarball: false,
   };
 }
 
 /** True for "1.2.3" and "v1.2.3-rc.1", and not for "1.x" or ">= 1". */
-export function isExact(text: string): boolean {
+export function isExactVersion(text: string): boolean {
   return text.length <= versionMax && /^v?\d+\.\d+\.\d+(?:[-+][-+.0-9a-z]+)?$/i.test(text);
 }
 
 /** `1.0.0, 1.1.0`: the versions of a set of clusters, in the place of one commit. */
-export function versionsText(versions: ReadonlySet<string>): string {
+export function formatVersionSet(versions: ReadonlySet<string>): string {
   const listed = [...versions].toSorted().slice(0, listedVersionsMax).join(", ");
   return versions.size > listedVersionsMax ? `${listed} and ${versions.size - listedVersionsMax} more` : listed;
 }
 
 /** True for a version, a range or a list of them. Unlike a SHA, such a text must not be shortened. */
-export function isVersion(text: string): boolean {
+export function isVersionText(text: string): boolean {
   return text.length <= listedVersionsMax * versionMax && /^[v*^~<>=!, ]*\d+[., ][-+.,*^~<>=!| 0-9a-z]+$/i.test(text);
 }

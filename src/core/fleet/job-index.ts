@@ -1,5 +1,5 @@
 import type { JobRecord } from "./record.ts";
-import { keyOf } from "./record-key.ts";
+import { toObjectKey } from "./record-key.ts";
 
 /** Ended Jobs that are remembered for each GitRepo: Fleet deletes a successful one within milliseconds. */
 const endedJobsMax = 10;
@@ -10,24 +10,24 @@ export interface EndedJobs {
   readonly recent: readonly JobRecord[];
 }
 
-interface Jobs {
+interface GitRepoJobs {
   /** By uid. */
   readonly present: Map<string, JobRecord>;
   ended: EndedJobs;
 }
 
-const noJobs: Jobs = { present: new Map(), ended: { count: 0, recent: [] } };
+const noJobs: GitRepoJobs = { present: new Map(), ended: { count: 0, recent: [] } };
 
 /** The Jobs of each GitRepo. Anybody can name a uid as a Job's owner, so the Job's namespace is part of the key. */
 export class JobIndex {
-  readonly #jobs = new Map<string, Jobs>();
+  readonly #jobs = new Map<string, GitRepoJobs>();
 
-  of(namespace: string, gitRepoUid: string): Readonly<Jobs> {
-    return this.#jobs.get(keyOf(namespace, gitRepoUid)) ?? noJobs;
+  get(namespace: string, gitRepoUid: string): Readonly<GitRepoJobs> {
+    return this.#jobs.get(toObjectKey(namespace, gitRepoUid)) ?? noJobs;
   }
 
   put(job: JobRecord): void {
-    const key = keyOf(job.namespace, job.gitRepoUid);
+    const key = toObjectKey(job.namespace, job.gitRepoUid);
     const jobs = this.#jobs.get(key) ?? { present: new Map<string, JobRecord>(), ended: noJobs.ended };
     this.#jobs.set(key, jobs);
     jobs.present.set(job.uid, job);
@@ -38,11 +38,11 @@ export class JobIndex {
   }
 
   remove({ namespace, gitRepoUid, uid }: JobRecord): void {
-    this.#jobs.get(keyOf(namespace, gitRepoUid))?.present.delete(uid);
+    this.#jobs.get(toObjectKey(namespace, gitRepoUid))?.present.delete(uid);
   }
 
   /** Forgets the ended Jobs of a GitRepo that does not exist. Does nothing while one of its Jobs still exists. */
-  forget(namespace: string, gitRepoUid: string): void {
-    if (this.of(namespace, gitRepoUid).present.size === 0) this.#jobs.delete(keyOf(namespace, gitRepoUid));
+  deleteEnded(namespace: string, gitRepoUid: string): void {
+    if (this.get(namespace, gitRepoUid).present.size === 0) this.#jobs.delete(toObjectKey(namespace, gitRepoUid));
   }
 }

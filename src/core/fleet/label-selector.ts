@@ -14,16 +14,16 @@ export interface LabelExpression {
 export function matchesLabels(selector: LabelSelector, labels: Readonly<Record<string, string>>): boolean {
   const { matchLabels = {}, matchExpressions = [] } = selector;
   return (
-    Object.entries(matchLabels).every(([key, value]) => labelOf(labels, key) === value) &&
-    matchExpressions.every((expression) => holds(expression, labelOf(labels, expression.key)))
+    Object.entries(matchLabels).every(([key, value]) => getLabel(labels, key) === value) &&
+    matchExpressions.every((expression) => matchesExpression(expression, getLabel(labels, expression.key)))
   );
 }
 
-function labelOf(labels: Readonly<Record<string, string>>, key: string): string | undefined {
+function getLabel(labels: Readonly<Record<string, string>>, key: string): string | undefined {
   return Object.hasOwn(labels, key) ? labels[key] : undefined;
 }
 
-function holds({ operator, values = [] }: LabelExpression, value: string | undefined): boolean {
+function matchesExpression({ operator, values = [] }: LabelExpression, value: string | undefined): boolean {
   switch (operator) {
     case "In":
       return value !== undefined && values.includes(value);

@@ -1,4 +1,4 @@
-import { type RawObject, nameOf, numberOf, objectOf, timeMsOf } from "./raw-value.ts";
+import { type RawObject, toName, toNumber, toObject, parseTimeMs } from "./raw-value.ts";
 
 /** The part of `metadata` that every kind shares. */
 export interface Metadata {
@@ -17,22 +17,22 @@ export interface Metadata {
 
 /** null if the object has no identity: its uid, name or namespace is missing. */
 export function readMetadata(object: RawObject): Metadata | null {
-  const metadata = objectOf(object["metadata"]);
-  const uid = nameOf(metadata["uid"]);
-  const namespace = nameOf(metadata["namespace"]);
-  const name = nameOf(metadata["name"]);
+  const metadata = toObject(object["metadata"]);
+  const uid = toName(metadata["uid"]);
+  const namespace = toName(metadata["namespace"]);
+  const name = toName(metadata["name"]);
   if (uid === "" || namespace === "" || name === "") return null;
-  const labels = objectOf(metadata["labels"]);
+  const labels = toObject(metadata["labels"]);
   return {
     uid,
     namespace,
     name,
-    generation: numberOf(metadata["generation"]),
-    creationMs: timeMsOf(metadata["creationTimestamp"]),
+    generation: toNumber(metadata["generation"]),
+    creationMs: parseTimeMs(metadata["creationTimestamp"]),
     deleting: metadata["deletionTimestamp"] !== undefined && metadata["deletionTimestamp"] !== null,
     labels,
-    annotations: objectOf(metadata["annotations"]),
+    annotations: toObject(metadata["annotations"]),
     ownerReferences: metadata["ownerReferences"],
-    shard: nameOf(labels["fleet.cattle.io/shard-ref"]),
+    shard: toName(labels["fleet.cattle.io/shard-ref"]),
   };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { patchedFields } from "./patched-fields.ts";
+import { formatPatchedFields } from "./patched-fields.ts";
 
 test.each([
   ['{"spec":{"replicas":1}}', "spec.replicas"],
@@ -10,5 +10,5 @@ test.each([
   [undefined, ""],
   [`{"a":"${"x".repeat(1_000_000)}"}`, ""],
 ])("the fields of a patch, and never their values: %.60s", (patch, fields) => {
-  expect(patchedFields(patch)).toBe(fields);
+  expect(formatPatchedFields(patch)).toBe(fields);
 });

@@ -1,4 +1,4 @@
-import { nameOf, parseJson, type RawObject } from "./raw-value.ts";
+import { toName, parseJson, type RawObject } from "./raw-value.ts";
 
 /** The longest patch (how a live resource differs) that is parsed, in UTF-16 units. This also bounds its nesting. */
 const patchLengthMax = 10_000;
@@ -7,8 +7,8 @@ const patchLengthMax = 10_000;
 const fieldsMax = 3;
 
 /** `spec.replicas, data.color and 2 more`: the fields that a JSON merge patch sets, without values; "" for an invalid patch. */
-export function patchedFields(patch: unknown): string {
-  const fields = pathsOf(patch, isObject).map((it) => it.join("."));
+export function formatPatchedFields(patch: unknown): string {
+  const fields = listLeafPaths(patch, isObject).map((it) => it.join("."));
   const shown = fields.slice(0, fieldsMax).join(", ");
   return fields.length > fieldsMax ? `${shown} and ${fields.length - fieldsMax} more` : shown;
 }
@@ -28,20 +28,20 @@ export interface ModifiedResource {
 const modifiedMax = { resources: 10, pointers: 20, pointerLength: 400 };
 
 /** The entries of `status.modifiedStatus` whose fields are known. A missing or an extra resource has none. */
-export function modifiedResources(entries: readonly RawObject[]): readonly ModifiedResource[] {
+export function readModifiedResources(entries: readonly RawObject[]): readonly ModifiedResource[] {
   return entries.slice(0, modifiedMax.resources).flatMap(({ apiVersion, kind, namespace, name, patch }) => {
     // An empty map in a patch is a field too: the commit has it, and the live resource does not.
-    const pointers = pathsOf(patch, (it) => isObject(it) && Object.keys(it).length > 0)
+    const pointers = listLeafPaths(patch, (it) => isObject(it) && Object.keys(it).length > 0)
       .map((path) => path.map((key) => `/${key.replaceAll("~", "~0").replaceAll("/", "~1")}`).join(""))
       .filter((it) => it.length <= modifiedMax.pointerLength)
       .slice(0, modifiedMax.pointers);
     if (pointers.length === 0) return [];
-    return { apiVersion: nameOf(apiVersion), kind: nameOf(kind), namespace: nameOf(namespace), name: nameOf(name), pointers };
+    return { apiVersion: toName(apiVersion), kind: toName(kind), namespace: toName(namespace), name: toName(name), pointers };
   });
 }
 
 /** The patch with the same fields, and 0 for each value. */
-export function patchWithoutValues(patch: unknown): string {
+export function stripPatchValues(patch: unknown): string {
   if (typeof patch !== "string" || patch.length > patchLengthMax) return "";
   return JSON.stringify(parseJson(patch), (_, value: unknown) => (isObject(value) ? value : 0));
 }
@@ -51,10 +51,10 @@ function isObject(value: unknown): value is object {
 }
 
 /** The path of keys to each leaf of a patch. A leaf is a value for which `hasFields` is false. */
-function pathsOf(patch: unknown, hasFields: (value: unknown) => boolean): readonly (readonly string[])[] {
-  const leaves = (value: unknown, path: readonly string[]): readonly (readonly string[])[] => {
+function listLeafPaths(patch: unknown, hasFields: (value: unknown) => boolean): readonly (readonly string[])[] {
+  const collectLeaves = (value: unknown, path: readonly string[]): readonly (readonly string[])[] => {
     if (!hasFields(value)) return path.length === 0 ? [] : [path];
-    return Object.entries(value as object).flatMap(([key, inner]) => leaves(inner, [...path, key]));
+    return Object.entries(value as object).flatMap(([key, inner]) => collectLeaves(inner, [...path, key]));
   };
-  return typeof patch !== "string" || patch.length > patchLengthMax ? [] : leaves(parseJson(patch), []);
+  return typeof patch !== "string" || patch.length > patchLengthMax ? [] : collectLeaves(parseJson(patch), []);
 }

@@ -6,6 +6,6 @@ export function isPlatformNamespace(namespace: string): boolean {
 }
 
 /** A key that is equal for the namespaces of one owner. It is "" for the platform's. */
-export function ownerKeyOf(namespace: string): string {
+export function getNamespaceOwnerKey(namespace: string): string {
   return isPlatformNamespace(namespace) ? "" : namespace;
 }

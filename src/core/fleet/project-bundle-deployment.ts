@@ -1,13 +1,13 @@
-import { conditionOf } from "./condition.ts";
-import { deploymentSourceOf } from "./errors/error-source.ts";
-import { helmOpNameOf, sourceNameOf } from "./helm-op.ts";
-import { modifiedResources } from "./patched-fields.ts";
+import { readCondition } from "./condition.ts";
+import { newDeploymentErrorSource } from "./errors/error-source.ts";
+import { getHelmOpName, readSourceName } from "./helm-op.ts";
+import { readModifiedResources } from "./patched-fields.ts";
 import { readMetadata } from "./metadata.ts";
-import { clusterVersionOf } from "./project-helm-op.ts";
-import { type RawObject, flagOf, listOf, nameOf, numberOf, objectOf, timeMsOf } from "./raw-value.ts";
+import { readClusterChartVersion } from "./project-helm-op.ts";
+import { type RawObject, isTrue, toArray, toName, toNumber, toObject, parseTimeMs } from "./raw-value.ts";
 import type { BundleDeploymentRecord } from "./record.ts";
-import { variantOf } from "./version.ts";
-import { resourceProblems } from "./resource-problems.ts";
+import { computeVariant } from "./version.ts";
+import { readResourceProblems } from "./resource-problems.ts";
 
 /** A BundleDeployment that belongs to a GitRepo or a HelmOp; null for every other one. */
 export function projectBundleDeployment(
@@ -16,63 +16,62 @@ export function projectBundleDeployment(
 ): BundleDeploymentRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;
-  const gitRepoName = sourceNameOf(metadata.labels);
+  const gitRepoName = readSourceName(metadata.labels);
   if (gitRepoName === "") return null;
-  const isOfHelmOp = helmOpNameOf(gitRepoName) !== null;
+  const isHelmOp = getHelmOpName(gitRepoName) !== null;
   const { labels } = metadata;
-  const spec = objectOf(object["spec"]);
-  const status = objectOf(object["status"]);
-  const nonReady = listOf(status["nonReadyStatus"]).map(objectOf);
-  const differing = listOf(status["modifiedStatus"]).map(objectOf);
-  const modified = modifiedResources(differing);
-  const source = deploymentSourceOf(object, hasSecretValues);
-  const resourceCount = numberOf(objectOf(status["resourceCounts"])["desiredReady"]);
+  const spec = toObject(object["spec"]);
+  const status = toObject(object["status"]);
+  const nonReady = toArray(status["nonReadyStatus"]).map(toObject);
+  const differing = toArray(status["modifiedStatus"]).map(toObject);
+  const modified = readModifiedResources(differing);
+  const source = newDeploymentErrorSource(object, hasSecretValues);
+  const resourceCount = toNumber(toObject(status["resourceCounts"])["desiredReady"]);
   return {
     kind: "BundleDeployment",
     uid: metadata.uid,
     namespace: metadata.namespace,
     name: metadata.name,
     gitRepoName,
-    bundleNamespace: nameOf(labels["fleet.cattle.io/bundle-namespace"]),
-    bundleName: nameOf(labels["fleet.cattle.io/bundle-name"]),
-    clusterNamespace: nameOf(labels["fleet.cattle.io/cluster-namespace"]),
-    clusterName: nameOf(labels["fleet.cattle.io/cluster"]),
+    bundleNamespace: toName(labels["fleet.cattle.io/bundle-namespace"]),
+    bundleName: toName(labels["fleet.cattle.io/bundle-name"]),
+    clusterNamespace: toName(labels["fleet.cattle.io/cluster-namespace"]),
+    clusterName: toName(labels["fleet.cattle.io/cluster"]),
     // A target may have another version of the chart than its HelmOp.
-    commit: isOfHelmOp ? null : nameOf(labels["fleet.cattle.io/commit"]),
-    contentName: nameOf(labels["fleet.cattle.io/content-name"]),
-    contentIsManifest:
-      !isOfHelmOp && !flagOf(spec["ociContents"]) && Object.keys(objectOf(spec["helmChartOptions"])).length === 0,
+    commit: isHelmOp ? null : toName(labels["fleet.cattle.io/commit"]),
+    contentName: toName(labels["fleet.cattle.io/content-name"]),
+    contentIsManifest: !isHelmOp && !isTrue(spec["ociContents"]) && Object.keys(toObject(spec["helmChartOptions"])).length === 0,
     deleting: metadata.deleting,
-    deploymentId: nameOf(spec["deploymentID"]),
-    stagedDeploymentId: nameOf(spec["stagedDeploymentID"]),
-    appliedDeploymentId: nameOf(status["appliedDeploymentID"]),
-    helmRevision: Number(/:(\d{1,9})$/.exec(nameOf(status["release"]))?.[1] ?? 0),
-    paused: flagOf(spec["paused"]),
-    offSchedule: flagOf(spec["offSchedule"]),
-    waitingForValues: flagOf(spec["waitingForValues"]) || flagOf(status["waitingForValues"]),
-    isReady: flagOf(status["ready"]),
-    nonModified: flagOf(status["nonModified"]),
-    deployed: conditionOf(status, "Deployed", source),
-    installed: conditionOf(status, "Installed", source),
-    monitored: conditionOf(status, "Monitored", source),
-    ready: conditionOf(status, "Ready", source),
-    reportedMs: listOf(status["conditions"]).reduce<number>(
-      (newest, it) => Math.max(newest, timeMsOf(objectOf(it)["lastUpdateTime"])),
+    deploymentId: toName(spec["deploymentID"]),
+    stagedDeploymentId: toName(spec["stagedDeploymentID"]),
+    appliedDeploymentId: toName(status["appliedDeploymentID"]),
+    helmRevision: Number(/:(\d{1,9})$/.exec(toName(status["release"]))?.[1] ?? 0),
+    paused: isTrue(spec["paused"]),
+    offSchedule: isTrue(spec["offSchedule"]),
+    waitingForValues: isTrue(spec["waitingForValues"]) || isTrue(status["waitingForValues"]),
+    isReady: isTrue(status["ready"]),
+    nonModified: isTrue(status["nonModified"]),
+    deployed: readCondition(status, "Deployed", source),
+    installed: readCondition(status, "Installed", source),
+    monitored: readCondition(status, "Monitored", source),
+    ready: readCondition(status, "Ready", source),
+    reportedMs: toArray(status["conditions"]).reduce<number>(
+      (newest, it) => Math.max(newest, parseTimeMs(toObject(it)["lastUpdateTime"])),
       0,
     ),
-    ...resourceProblems({ nonReady, differing, isIncomplete: flagOf(status["incompleteState"]) }, source),
+    ...readResourceProblems({ nonReady, differing, isIncomplete: isTrue(status["incompleteState"]) }, source),
     shard: metadata.shard,
     ...(hasSecretValues && { hasSecretValues }),
     ...(resourceCount > 0 && { resourceCount }),
     ...(modified.length > 0 && { modified }),
-    ...(isOfHelmOp ? clusterVersionOf(spec) : stagedVersionOf(spec)),
-    ...(flagOf(objectOf(spec["options"])["keepResources"]) && { keepsResources: true }),
+    ...(isHelmOp ? readClusterChartVersion(spec) : readStagedVersion(spec)),
+    ...(isTrue(toObject(spec["options"])["keepResources"]) && { keepsResources: true }),
   };
 }
 
 /** The version that the cluster is to run. A paused cluster still runs the former version, so the staged options come first. */
-function stagedVersionOf(spec: RawObject): Pick<BundleDeploymentRecord, "chartVersion" | "variant"> {
-  const options = objectOf(spec["stagedOptions"] ?? spec["options"]);
-  const [chartVersion, variant] = [nameOf(objectOf(options["helm"])["version"]), variantOf(options)];
+function readStagedVersion(spec: RawObject): Pick<BundleDeploymentRecord, "chartVersion" | "variant"> {
+  const options = toObject(spec["stagedOptions"] ?? spec["options"]);
+  const [chartVersion, variant] = [toName(toObject(options["helm"])["version"]), computeVariant(options)];
   return { ...(chartVersion !== "" && { chartVersion }), ...(variant !== "" && { variant }) };
 }

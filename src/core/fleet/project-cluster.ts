@@ -1,10 +1,10 @@
 import { limits } from "../limits.ts";
 import { isComputedNamespace } from "./cluster-namespaces.ts";
-import { conditionMs } from "./condition.ts";
+import { readConditionMs } from "./condition.ts";
 import { readMetadata } from "./metadata.ts";
 import { isPlatformNamespace } from "./platform-namespace.ts";
-import { type RawObject, flagOf, nameOf, numberOf, objectOf, textsOf, timeMsOf } from "./raw-value.ts";
-import { keyOf } from "./record-key.ts";
+import { type RawObject, isTrue, toName, toNumber, toObject, toStringMap, parseTimeMs } from "./raw-value.ts";
+import { toObjectKey } from "./record-key.ts";
 import type { ClusterRecord } from "./record.ts";
 
 /**
@@ -19,24 +19,24 @@ export function projectCluster(
 ): ClusterRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;
-  const status = objectOf(object["status"]);
-  const deploymentNamespace = nameOf(status["namespace"]);
+  const status = toObject(object["status"]);
+  const deploymentNamespace = toName(status["namespace"]);
   const isRenamed = deploymentNamespace !== "" && !isComputedNamespace(deploymentNamespace, metadata.namespace, metadata.name);
   return {
     kind: "Cluster",
     uid: metadata.uid,
     namespace: metadata.namespace,
     name: metadata.name,
-    displayName: nameOf(metadata.labels["management.cattle.io/cluster-display-name"]) || metadata.name,
-    labels: textsOf(metadata.labels),
-    paused: flagOf(objectOf(object["spec"])["paused"]),
+    displayName: toName(metadata.labels["management.cattle.io/cluster-display-name"]) || metadata.name,
+    labels: toStringMap(metadata.labels),
+    paused: isTrue(toObject(object["spec"])["paused"]),
     creationMs: metadata.creationMs,
     ...(metadata.deleting && { deleting: true }),
     ...readCheckin(status, metadata.creationMs),
     checkinIntervalMs,
-    backMs: 0,
+    reconnectedMs: 0,
     ...(isRenamed && { deploymentNamespace }),
-    ...kubeconfigSecretOf(objectOf(object["spec"]), metadata.namespace),
+    ...readKubeconfigSecret(toObject(object["spec"]), metadata.namespace),
   };
 }
 
@@ -45,19 +45,19 @@ export function projectCluster(
  * of the former agent stay, which distinguishes the cluster from a new one.
  */
 function readCheckin(status: RawObject, creationMs: number): Pick<ClusterRecord, "lastSeenMs" | "isLastSeenEstimated"> {
-  const lastSeenMs = timeMsOf(objectOf(status["agent"])["lastSeen"]);
-  const resources = numberOf(objectOf(status["resourceCounts"])["desiredReady"]);
-  const readyBundles = numberOf(objectOf(status["summary"])["ready"]);
+  const lastSeenMs = parseTimeMs(toObject(status["agent"])["lastSeen"]);
+  const resources = toNumber(toObject(status["resourceCounts"])["desiredReady"]);
+  const readyBundles = toNumber(toObject(status["summary"])["ready"]);
   if (lastSeenMs !== 0 || resources + readyBundles === 0) return { lastSeenMs };
-  return { lastSeenMs: Math.max(conditionMs(status, "Imported"), creationMs), isLastSeenEstimated: true };
+  return { lastSeenMs: Math.max(readConditionMs(status, "Imported"), creationMs), isLastSeenEstimated: true };
 }
 
 /**
  * The Secret with the Cluster's kubeconfig. A tenant's Cluster may name only a Secret of its own namespace. Otherwise the tenant
  * could declare another namespace's Secret a kubeconfig, and so stop the messages that need it.
  */
-function kubeconfigSecretOf(spec: RawObject, ownNamespace: string): Pick<ClusterRecord, "kubeconfigSecret"> {
-  const [namespace, name] = [nameOf(spec["kubeConfigSecretNamespace"]) || ownNamespace, nameOf(spec["kubeConfigSecret"])];
-  const isBelieved = namespace === ownNamespace || isPlatformNamespace(ownNamespace);
-  return name !== "" && isBelieved ? { kubeconfigSecret: keyOf(namespace, name) } : {};
+function readKubeconfigSecret(spec: RawObject, ownNamespace: string): Pick<ClusterRecord, "kubeconfigSecret"> {
+  const [namespace, name] = [toName(spec["kubeConfigSecretNamespace"]) || ownNamespace, toName(spec["kubeConfigSecret"])];
+  const isTrusted = namespace === ownNamespace || isPlatformNamespace(ownNamespace);
+  return name !== "" && isTrusted ? { kubeconfigSecret: toObjectKey(namespace, name) } : {};
 }

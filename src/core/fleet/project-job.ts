@@ -1,8 +1,8 @@
-import { conditionOf } from "./condition.ts";
-import { sourceOf } from "./errors/error-source.ts";
+import { readCondition } from "./condition.ts";
+import { newErrorSource } from "./errors/error-source.ts";
 import { type ErrorSource, noError } from "./errors/read-error.ts";
 import { readMetadata } from "./metadata.ts";
-import { type RawObject, listOf, nameOf, numberOf, objectOf, timeMsOf } from "./raw-value.ts";
+import { type RawObject, toArray, toName, toNumber, toObject, parseTimeMs } from "./raw-value.ts";
 import type { JobRecord } from "./record.ts";
 
 /**
@@ -11,35 +11,35 @@ import type { JobRecord } from "./record.ts";
  */
 export function projectJob(object: RawObject): JobRecord | null {
   const metadata = readMetadata(object);
-  const owner = listOf(metadata?.ownerReferences).map(objectOf).find(isFleetGitRepo);
+  const owner = toArray(metadata?.ownerReferences).map(toObject).find(isFleetGitRepo);
   if (metadata === null || owner === undefined) return null;
-  const status = objectOf(object["status"]);
-  const { outcome, message } = readOutcome(status, sourceOf("job", object, false));
+  const status = toObject(object["status"]);
+  const { outcome, message } = readOutcome(status, newErrorSource("job", object, false));
   return {
     kind: "Job",
     uid: metadata.uid,
     namespace: metadata.namespace,
     name: metadata.name,
-    gitRepoUid: nameOf(owner["uid"]),
-    gitRepoName: nameOf(owner["name"]),
-    commit: nameOf(metadata.annotations["commit"]),
-    generation: numberOf(metadata.annotations["generation"] ?? metadata.labels["fleet.cattle.io/gitrepo-generation"]),
-    forceSyncGeneration: numberOf(metadata.labels["fleet.cattle.io/force-sync-generation"]),
+    gitRepoUid: toName(owner["uid"]),
+    gitRepoName: toName(owner["name"]),
+    commit: toName(metadata.annotations["commit"]),
+    generation: toNumber(metadata.annotations["generation"] ?? metadata.labels["fleet.cattle.io/gitrepo-generation"]),
+    forceSyncGeneration: toNumber(metadata.labels["fleet.cattle.io/force-sync-generation"]),
     outcome,
     message,
-    completedMs: timeMsOf(status["completionTime"]),
+    completedMs: parseTimeMs(status["completionTime"]),
     shard: metadata.shard,
   };
 }
 
 function isFleetGitRepo(owner: RawObject): boolean {
-  return owner["kind"] === "GitRepo" && nameOf(owner["apiVersion"]).startsWith("fleet.cattle.io/") && nameOf(owner["uid"]) !== "";
+  return owner["kind"] === "GitRepo" && toName(owner["apiVersion"]).startsWith("fleet.cattle.io/") && toName(owner["uid"]) !== "";
 }
 
 /** A Job has ended exactly when `Complete` or `Failed` is True. `SuccessCriteriaMet` and `FailureTarget` are set earlier. */
 function readOutcome(status: RawObject, source: ErrorSource): Pick<JobRecord, "outcome" | "message"> {
-  const failed = conditionOf(status, "Failed", source);
+  const failed = readCondition(status, "Failed", source);
   if (failed?.status === "True") return { outcome: "failed", message: failed.message };
-  const isComplete = conditionOf(status, "Complete", source)?.status === "True";
+  const isComplete = readCondition(status, "Complete", source)?.status === "True";
   return { outcome: isComplete ? "complete" : "unfinished", message: noError };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { pathsOf } from "./project-paths.ts";
+import { readGitRepoFolders } from "./project-paths.ts";
 
 test.each([
   [{}, []],
@@ -11,5 +11,5 @@ test.each([
   [{ paths: ["apps/../shared"] }, []],
   [{ paths: [7] }, []],
 ])("%j reads the folders %j", (spec, paths) => {
-  expect(pathsOf(spec)).toEqual(paths);
+  expect(readGitRepoFolders(spec)).toEqual(paths);
 });

@@ -1,16 +1,16 @@
-import { type RawObject, listOf, nameOf, objectOf } from "./raw-value.ts";
+import { type RawObject, toArray, toName, toObject } from "./raw-value.ts";
 
 /**
  * The folders that a GitRepo reads, from `spec.paths` or `spec.bundles`. Empty if it reads the whole repository. A name may have
  * the wildcard `*`, which also stands for Fleet's other patterns. A wildcard at the end is dropped: `apps/*` is `apps`.
  */
-export function pathsOf(spec: RawObject): readonly string[] {
-  const bases = listOf(spec["bundles"]).map((it) => objectOf(it)["base"]);
-  const folders = [...listOf(spec["paths"]), ...bases].map((it) => folderOf(nameOf(it)));
+export function readGitRepoFolders(spec: RawObject): readonly string[] {
+  const bases = toArray(spec["bundles"]).map((it) => toObject(it)["base"]);
+  const folders = [...toArray(spec["paths"]), ...bases].map((it) => toFolder(toName(it)));
   return folders.includes("") ? [] : [...new Set(folders)];
 }
 
-function folderOf(path: string): string {
+function toFolder(path: string): string {
   const names = path.split("/").filter((it) => it !== "" && it !== ".");
   if (names.includes("..")) return "";
   const patterns = names.map((it) => (/[?[\\]/.test(it) ? "*" : it.replaceAll(/\*+/g, "*")));
@@ -18,20 +18,20 @@ function folderOf(path: string): string {
 }
 
 /** Returns a test for the folders that are one of `paths`. */
-export function matcherOf(paths: readonly string[]): (folder: string) => boolean {
+export function createFolderMatcher(paths: readonly string[]): (folder: string) => boolean {
   const all = new Set(paths);
   const patterns = [...all].filter((it) => it.includes("*")).map((it) => it.split("/"));
   if (patterns.length === 0) return (folder) => all.has(folder);
   return (folder) => {
     const names = folder.split("/");
-    const fits = (pattern: readonly string[]) =>
-      pattern.length === names.length && pattern.every((it, index) => matches(it, names[index] ?? ""));
-    return all.has(folder) || patterns.some(fits);
+    const matchesPattern = (pattern: readonly string[]) =>
+      pattern.length === names.length && pattern.every((it, index) => matchesWildcard(it, names[index] ?? ""));
+    return all.has(folder) || patterns.some(matchesPattern);
   };
 }
 
 /** True if the name fits a pattern with `*`. It uses no regular expression, which could take very long with many wildcards. */
-function matches(pattern: string, name: string): boolean {
+function matchesWildcard(pattern: string, name: string): boolean {
   let end = 0;
   return `/${pattern}/`.split("*").every((part) => {
     const start = `/${name}/`.indexOf(part, end);

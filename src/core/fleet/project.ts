@@ -1,17 +1,17 @@
-import { SecretValueUsers } from "./errors/error-source.ts";
+import { SecretValueTracker } from "./errors/error-source.ts";
 import { projectBundleDeployment } from "./project-bundle-deployment.ts";
-import { type ContentOf, projectBundle } from "./project-bundle.ts";
+import { type BundleContentReader, projectBundle } from "./project-bundle.ts";
 import { projectClusterGroup } from "./project-cluster-group.ts";
 import { projectCluster } from "./project-cluster.ts";
 import { projectGitRepo } from "./project-git-repo.ts";
 import { projectHelmOp } from "./project-helm-op.ts";
 import { projectJob } from "./project-job.ts";
-import { type RawObject, objectOf } from "./raw-value.ts";
+import { type RawObject, toObject } from "./raw-value.ts";
 import type { FleetObjectKind, FleetRecord } from "./record.ts";
 
-type Known = ProjectOptions & { readonly hasSecretValues: boolean };
+type ProjectionContext = ProjectOptions & { readonly hasSecretValues: boolean };
 
-const projections: Readonly<Record<FleetObjectKind, (object: RawObject, known: Known) => FleetRecord | null>> = {
+const projections: Readonly<Record<FleetObjectKind, (object: RawObject, context: ProjectionContext) => FleetRecord | null>> = {
   GitRepo: (object) => projectGitRepo(object),
   HelmOp: projectHelmOp,
   Job: projectJob,
@@ -27,19 +27,19 @@ export interface ProjectOptions {
   /** Fleet's `agentCheckinInterval`, which is in no watched object; absent: Fleet's default. */
   readonly checkinIntervalMs?: number | undefined;
   /** Remembers from earlier objects which errors may quote a Secret. A caller that reads errors shares one for all kinds. */
-  readonly secretValueUsers?: SecretValueUsers | undefined;
+  readonly secretValueTracker?: SecretValueTracker | undefined;
   /** Reads a Bundle's files (kubernetes/versions). Without it, Bundles have no versions. */
-  readonly contentOf?: ContentOf | undefined;
+  readonly readContent?: BundleContentReader | undefined;
 }
 
 /**
  * Reduces a Kubernetes object to a record; null if its kind is not watched, it has no identity, or it is not Fleet's. For any
  * content, the function never throws and the result is bounded.
  */
-export function project(object: unknown, options: ProjectOptions = {}): FleetRecord | null {
-  const raw = objectOf(object);
-  const wanted = options.kind ?? raw["kind"];
-  if (typeof wanted !== "string" || !Object.hasOwn(projections, wanted)) return null;
-  const hasSecretValues = (options.secretValueUsers ?? new SecretValueUsers()).follow(wanted, raw);
-  return projections[wanted as FleetObjectKind](raw, { ...options, hasSecretValues });
+export function projectObject(object: unknown, options: ProjectOptions = {}): FleetRecord | null {
+  const raw = toObject(object);
+  const kind = options.kind ?? raw["kind"];
+  if (typeof kind !== "string" || !Object.hasOwn(projections, kind)) return null;
+  const hasSecretValues = (options.secretValueTracker ?? new SecretValueTracker()).observe(kind, raw);
+  return projections[kind as FleetObjectKind](raw, { ...options, hasSecretValues });
 }

@@ -2,14 +2,14 @@
  * Readers for a value of unknown shape. Each returns the requested type or a default ("", 0, false, empty), and never throws.
  * Fleet omits false and 0, and an object edited by hand may hold anything.
  */
-import { addressWithoutCredentials } from "./without-credentials.ts";
+import { stripUrlCredentials } from "./strip-credentials.ts";
 
 /** Names, ids and label values: Kubernetes allows 253, Fleet's deploymentIDs reach some 200, repository addresses 500. */
 const identifierMax = 512;
 
 export type RawObject = Readonly<Record<string, unknown>>;
 
-const nothing: RawObject = Object.freeze({});
+const emptyObject: RawObject = Object.freeze({});
 
 /** null if the text is not JSON. */
 export function parseJson(text: string): unknown {
@@ -21,7 +21,7 @@ export function parseJson(text: string): unknown {
 }
 
 /** The text itself if it is not JSON. */
-export function jsonOrText(text: string): unknown {
+export function parseJsonOrText(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -29,27 +29,27 @@ export function jsonOrText(text: string): unknown {
   }
 }
 
-export function objectOf(value: unknown): RawObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as RawObject) : nothing;
+export function toObject(value: unknown): RawObject {
+  return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as RawObject) : emptyObject;
 }
 
-export function listOf(value: unknown): readonly unknown[] {
+export function toArray(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
-export function flagOf(value: unknown): boolean {
+export function isTrue(value: unknown): boolean {
   return value === true;
 }
 
 /** A finite number, or one written as a string (labels and annotations hold "3"). */
-export function numberOf(value: unknown): number {
+export function toNumber(value: unknown): number {
   const number = typeof value === "string" && value !== "" ? Number(value) : value;
   return typeof number === "number" && Number.isFinite(number) ? number : 0;
 }
 
 /** A name, id or SHA, without control characters and cut to a length that fits every valid Kubernetes name. */
-export function nameOf(value: unknown): string {
-  return typeof value === "string" ? textOf(value, identifierMax) : "";
+export function toName(value: unknown): string {
+  return typeof value === "string" ? sanitizeText(value, identifierMax) : "";
 }
 
 /** True for a name that Kubernetes allows for most kinds. It needs no escaping in a shell or a URL. */
@@ -58,12 +58,12 @@ export function isObjectName(text: string): boolean {
 }
 
 /** An address without its credentials, however long these are. */
-export function urlOf(value: unknown): string {
-  return typeof value === "string" ? nameOf(addressWithoutCredentials(value)) : "";
+export function toSafeUrl(value: unknown): string {
+  return typeof value === "string" ? toName(stripUrlCredentials(value)) : "";
 }
 
 /** Milliseconds since the epoch of an RFC 3339 time; 0 if the value is not a time. */
-export function timeMsOf(value: unknown): number {
+export function parseTimeMs(value: unknown): number {
   const timeMs = typeof value === "string" ? Date.parse(value) : Number.NaN;
   return Number.isNaN(timeMs) ? 0 : timeMs;
 }
@@ -71,7 +71,7 @@ export function timeMsOf(value: unknown): number {
 const unitMs: Readonly<Record<string, number>> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
 
 /** Milliseconds of a Go duration ("1h0m0s", "2s"), as metav1.Duration writes it; 0 if the value is not a duration. */
-export function durationMsOf(value: unknown): number {
+export function parseGoDurationMs(value: unknown): number {
   if (typeof value !== "string" || value.length > 64 || !/^(?:\d+(?:\.\d+)?(?:ns|us|µs|ms|s|m|h))+$/.test(value)) return 0;
   let sumMs = 0;
   for (const [, count, unit] of value.matchAll(/([\d.]+)(ns|us|µs|ms|s|m|h)/g))
@@ -80,21 +80,21 @@ export function durationMsOf(value: unknown): number {
 }
 
 /** Labels or annotations: the entries whose values are strings. */
-export function textsOf(value: unknown): Readonly<Record<string, string>> {
+export function toStringMap(value: unknown): Readonly<Record<string, string>> {
   const texts: Record<string, string> = {};
-  for (const [key, text] of Object.entries(objectOf(value))) if (typeof text === "string") texts[key] = nameOf(text);
+  for (const [key, text] of Object.entries(toObject(value))) if (typeof text === "string") texts[key] = toName(text);
   return texts;
 }
 
 // oxlint-disable-next-line no-control-regex -- matches them on purpose: C0 but \t and \n, DEL, C1, bidirectional overrides
-const control = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/g;
+const controlCharacters = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/g;
 
 /** Cuts a text by code points, and removes control characters except line feed and tab. */
-export function textOf(text: string, codePointsMax: number): string {
-  return cut(text, codePointsMax).replace(control, " ").toWellFormed();
+export function sanitizeText(text: string, codePointsMax: number): string {
+  return truncate(text, codePointsMax).replace(controlCharacters, " ").toWellFormed();
 }
 
-function cut(text: string, codePointsMax: number): string {
+function truncate(text: string, codePointsMax: number): string {
   if (text.length <= codePointsMax) return text;
   let end = 0;
   let beforeLast = 0;

@@ -1,25 +1,25 @@
-import type { FleetRecord, DeploymentPlace } from "./record.ts";
+import type { FleetRecord, DeploymentLocation } from "./record.ts";
 
 /** The record's key in the inventory's indexes. While it stays the same, an update just replaces the old record. */
-export function placeOf(record: FleetRecord): string {
+export function getIndexKey(record: FleetRecord): string {
   switch (record.kind) {
     case "GitRepo":
     case "Cluster":
     case "ClusterGroup":
-      return keyOf(record.namespace, record.name);
+      return toObjectKey(record.namespace, record.name);
     case "Job":
       return record.gitRepoUid;
     case "Bundle":
-      return keyOf(record.namespace, record.gitRepoName);
+      return toObjectKey(record.namespace, record.gitRepoName);
     case "BundleDeployment":
-      return `${keyOf(record.bundleNamespace, record.gitRepoName)} ${clusterKeyOf(record)}`;
+      return `${toObjectKey(record.bundleNamespace, record.gitRepoName)} ${getClusterKey(record)}`;
   }
 }
 
-export function keyOf(namespace: string, name: string): string {
+export function toObjectKey(namespace: string, name: string): string {
   return `${namespace}/${name}`;
 }
 
-export function clusterKeyOf({ clusterNamespace, clusterName }: Omit<DeploymentPlace, "bundleName">): string {
-  return keyOf(clusterNamespace, clusterName);
+export function getClusterKey({ clusterNamespace, clusterName }: Omit<DeploymentLocation, "bundleName">): string {
+  return toObjectKey(clusterNamespace, clusterName);
 }

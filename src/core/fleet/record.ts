@@ -1,9 +1,9 @@
 import type { ErrorText } from "./errors/read-error.ts";
-import type { GitValues } from "./helm-values.ts";
+import type { GitValuesScope } from "./helm-values.ts";
 import type { LabelSelector } from "./label-selector.ts";
 import type { ModifiedResource } from "./patched-fields.ts";
 import type { BundleVersions, TaggedImage } from "./version.ts";
-import type { HeldBack } from "./held-back.ts";
+import type { HeldBackClusters } from "./held-back.ts";
 
 /**
  * Fleet's objects, reduced to the fields that Signalman needs. A raw object is projected to a record at decoding and is never
@@ -24,7 +24,7 @@ export interface GitRepoRecord {
   readonly namespace: string;
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** Only annotations that people wrote (`annotationsOf`). Untrusted. */
+  /** Only annotations that people wrote (`getUserAnnotations`). Untrusted. */
   readonly annotations: Readonly<Record<string, string>>;
   /** The annotation `signalman.dev/suspend: "true"`. */
   readonly suspended: boolean;
@@ -83,8 +83,8 @@ export interface BundleApps {
   /** By the Bundle's name. An app has a `stage` only if it differs from the GitRepo's stage. */
   readonly byName: ReadonlyMap<string, AppName>;
   /** True if the GitRepo has several bundles, or had several earlier. */
-  readonly isDivided: boolean;
-  /** The `Ledger.cutFolders` that the names were made with. */
+  readonly hasSeveralBundles: boolean;
+  /** The `Ledger.truncatedFolders` that the names were made with. */
   readonly cutFolders: readonly string[];
 }
 
@@ -139,9 +139,9 @@ export interface BundleRecord {
   readonly labels?: Readonly<Record<string, string>>;
   /** The labels that name the commits of applications which the Bundle deploys (`source-labels.ts`). */
   readonly sourceLabels?: Readonly<Record<string, string>>;
-  /** Absent if the Bundle's files show no version, or were not read (`ProjectOptions.contentOf`). */
+  /** Absent if the Bundle's files show no version, or were not read (`ProjectOptions.readContent`). */
   readonly versions?: BundleVersions;
-  /** For each variant (`variantOf`), a hash of the files that its clusters read. Absent if all clusters read all files. */
+  /** For each variant (`computeVariant`), a hash of the files that its clusters read. Absent if all clusters read all files. */
   readonly digests?: Readonly<Record<string, string>>;
   /** Set only if `gitValues` is set. */
   readonly taggedImage?: TaggedImage;
@@ -158,22 +158,22 @@ export interface BundleRecord {
   readonly releaseNamespace?: string;
   /** Absent if none of the Bundle's targets names a stage. */
   readonly stageTargets?: readonly StageTarget[];
-  /** Set if the Bundle has Helm values that its spec does not show, and all of them are from git (`gitValuesOf`). */
-  readonly gitValues?: GitValues;
+  /** Set if the Bundle has Helm values that its spec does not show, and all of them are from git (`readGitValuesScope`). */
+  readonly gitValues?: GitValuesScope;
   /** `spec.keepResources`: the agents leave its resources on the clusters when it is removed. */
   readonly keepsResources?: true;
   readonly deleting: boolean;
   /** `metadata.deletionTimestamp`, in whole seconds. Set only while `deleting`. */
   readonly deletionMs?: number;
-  /** Set if the Bundle was deleted by hand, and this record only stands for it (stand-ins.ts). */
-  readonly isStandIn?: true;
+  /** Set if the Bundle was deleted by hand, and this record only stands for it (tombstones.ts). */
+  readonly isTombstone?: true;
   /** The GitRepo's `forceSyncGeneration` when a Job last wrote the Bundle. Absent if it is 0. */
   readonly forceSyncGeneration?: number;
   readonly generation: number;
   readonly observedGeneration: number;
   readonly paused: boolean;
   /** null if the rollout strategy holds back the change from no cluster. */
-  readonly heldBack: HeldBack | null;
+  readonly heldBack: HeldBackClusters | null;
   readonly desiredReady: number;
   /** `spec.correctDrift.enabled`. */
   readonly correctsDrift: boolean;
@@ -197,7 +197,7 @@ export interface BundleDeploymentRecord {
   readonly commit: string | null;
   /** `helm.version` for this cluster, which may be a range. A chart in the git repository has none. */
   readonly chartVersion?: string;
-  /** The variant (`variantOf`) of the options that the cluster is to run. Absent if it is "". */
+  /** The variant (`computeVariant`) of the options that the cluster is to run. Absent if it is "". */
   readonly variant?: string;
   /** `keepResources` for this cluster. A target can set it even if the Bundle does not. */
   readonly keepsResources?: true;
@@ -227,16 +227,16 @@ export interface BundleDeploymentRecord {
   /** Absent if no field of a live resource is known to differ. */
   readonly modified?: readonly ModifiedResource[];
   /** Set if a resource of its release is missing from the cluster. A Job that has gone, or another owner's resource, does not count. */
-  readonly lacksResource?: true;
+  readonly hasMissingResource?: true;
   /** Set if a workload is missing, or has too few available Pods. A rollout whose old Pods still serve does not count. */
   readonly hasOutage?: true;
   /** Set if nothing is wrong but that workloads lack Pods, and each still has at least half of them available. */
-  readonly servesHalf?: true;
+  readonly isHalfAvailable?: true;
   /** True if a `nonReadyStatus[].summary.error` is set: failed, not progressing. */
   readonly resourceError: boolean;
   /** The number of entries in `status.nonReadyStatus` other than the one in `resourceMessage`; absent if there are none. */
   readonly otherUnreadyCount?: number;
-  /** Set if the Helm values may come from a Secret, so that errors may quote it (`SecretValueUsers`). */
+  /** Set if the Helm values may come from a Secret, so that errors may quote it (`SecretValueTracker`). */
   readonly hasSecretValues?: true;
   /** The number of resources in the release; absent until the agent has counted some. */
   readonly resourceCount?: number;
@@ -244,7 +244,7 @@ export interface BundleDeploymentRecord {
 }
 
 /** Where a BundleDeployment is, or was. */
-export type DeploymentPlace = Pick<BundleDeploymentRecord, "clusterNamespace" | "clusterName" | "bundleName">;
+export type DeploymentLocation = Pick<BundleDeploymentRecord, "clusterNamespace" | "clusterName" | "bundleName">;
 
 export interface ClusterRecord {
   readonly kind: "Cluster";
@@ -263,7 +263,7 @@ export interface ClusterRecord {
   /** Set if Fleet has cleared the check-in. `lastSeenMs` is then the time of the redeploy. */
   readonly isLastSeenEstimated?: true;
   /** The time of the agent's first check-in after it counted as offline (checkins.ts); 0 if that was not seen. */
-  readonly backMs: number;
+  readonly reconnectedMs: number;
   /** Fleet's `agentCheckinInterval`, from Signalman's settings; Fleet's default 15 min if unset. */
   readonly checkinIntervalMs: number;
   /** `status.namespace`, where its BundleDeployments are. Absent if it is the name that Fleet computes. */

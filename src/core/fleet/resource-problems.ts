@@ -1,49 +1,52 @@
 import { type ErrorSource, type ErrorText, joinErrors, noError, readResourceError } from "./errors/read-error.ts";
-import { patchedFields } from "./patched-fields.ts";
-import { type RawObject, flagOf, listOf, nameOf, objectOf } from "./raw-value.ts";
+import { formatPatchedFields } from "./patched-fields.ts";
+import { type RawObject, isTrue, toArray, toName, toObject } from "./raw-value.ts";
 import type { BundleDeploymentRecord } from "./record.ts";
 
 /** The entries of a BundleDeployment's `status.nonReadyStatus` and `status.modifiedStatus`. */
-interface Entries {
+interface ResourceStatuses {
   readonly nonReady: readonly RawObject[];
   readonly differing: readonly RawObject[];
   /** True if Fleet has left entries out, because there were too many. */
   readonly isIncomplete: boolean;
 }
 
-type Problems = Pick<
+type ResourceProblems = Pick<
   BundleDeploymentRecord,
-  "resourceMessage" | "resourceError" | "lacksResource" | "hasOutage" | "servesHalf" | "otherUnreadyCount"
+  "resourceMessage" | "resourceError" | "hasMissingResource" | "hasOutage" | "isHalfAvailable" | "otherUnreadyCount"
 >;
 
 /** What the agent says is wrong with a release's resources. An outage is named first, so that nothing lesser hides it. */
-export function resourceProblems({ nonReady, differing, isIncomplete }: Entries, source: ErrorSource): Problems {
-  const unavailable = likeliestOf(nonReady.filter(isUnavailable));
-  const gone = differing.find((it) => isWorkload(it) && isMissingResource(it));
+export function readResourceProblems(
+  { nonReady, differing, isIncomplete }: ResourceStatuses,
+  source: ErrorSource,
+): ResourceProblems {
+  const unavailable = selectWorstEntry(nonReady.filter(isUnavailable));
+  const missingWorkload = differing.find((it) => isWorkload(it) && isMissingResource(it));
   const failed = nonReady.find(hasFailed);
-  const outage = unavailable === undefined ? modifiedMessage(gone, source) : nonReadyMessage(unavailable, source);
+  const outage = unavailable === undefined ? describeModified(missingWorkload, source) : describeNonReady(unavailable, source);
   // A failed resource, such as the Job of a migration, may be why the workload is not available.
-  const other = outage === noError ? likeliestOf(nonReady) : failed;
-  const unready = joinErrors(outage, other === unavailable ? noError : nonReadyMessage(other, source));
+  const other = outage === noError ? selectWorstEntry(nonReady) : failed;
+  const unready = joinErrors(outage, other === unavailable ? noError : describeNonReady(other, source));
   const modified = differing.find(isMissingResource) ?? differing.find((it) => !isMissingJob(it)) ?? differing[0];
-  const lacksOnlyPods = nonReady.length > 0 && !isIncomplete && !differing.some(isMissingResource);
+  const isOnlyPodsMissing = nonReady.length > 0 && !isIncomplete && !differing.some(isMissingResource);
   return {
-    resourceMessage: unready || modifiedMessage(modified, source),
+    resourceMessage: unready || describeModified(modified, source),
     resourceError: failed !== undefined,
-    ...(differing.some(isMissingResource) && { lacksResource: true }),
+    ...(differing.some(isMissingResource) && { hasMissingResource: true }),
     ...(outage !== noError && { hasOutage: true }),
-    ...(lacksOnlyPods && nonReady.every(servesHalf) && { servesHalf: true }),
+    ...(isOnlyPodsMissing && nonReady.every(isHalfAvailable) && { isHalfAvailable: true }),
     ...(nonReady.length > 1 && { otherUnreadyCount: nonReady.length - 1 }),
   };
 }
 
 /** Prefers a failed resource to one that is still progressing. */
-function likeliestOf(entries: readonly RawObject[]): RawObject | undefined {
+function selectWorstEntry(entries: readonly RawObject[]): RawObject | undefined {
   return entries.find(hasFailed) ?? entries[0];
 }
 
 function hasFailed(entry: RawObject): boolean {
-  return flagOf(objectOf(entry["summary"])["error"]);
+  return isTrue(toObject(entry["summary"])["error"]);
 }
 
 const workloadKinds = new Set<unknown>(["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet"]);
@@ -53,56 +56,56 @@ function isWorkload(entry: RawObject): boolean {
 }
 
 /** How Kubernetes and Fleet say that Pods are lacking. A rollout whose old Pods still serve has other words. */
-const lacksPods = /does not have minimum availability|^(?:Available|Ready|Replicas): /;
+const tooFewPods = /does not have minimum availability|^(?:Available|Ready|Replicas): /;
 
 function isUnavailable(entry: RawObject): boolean {
-  return isWorkload(entry) && detailsOf(entry).some((it) => lacksPods.test(it));
+  return isWorkload(entry) && readDetails(entry).some((it) => tooFewPods.test(it));
 }
 
 /** `Replicas: 1/2` does not match, because it counts the Pods that exist, and not those that serve. */
 const servingPods = /^(?:Available|Ready): (\d{1,9})\/(\d{1,9})$/;
 
-function servesHalf(entry: RawObject): boolean {
-  const [, serving, wanted] = detailsOf(entry).flatMap((it) => servingPods.exec(it) ?? []);
-  return isWorkload(entry) && Number(serving) > 0 && 2 * Number(serving) >= Number(wanted);
+function isHalfAvailable(entry: RawObject): boolean {
+  const [, serving, desired] = readDetails(entry).flatMap((it) => servingPods.exec(it) ?? []);
+  return isWorkload(entry) && Number(serving) > 0 && 2 * Number(serving) >= Number(desired);
 }
 
 /** The number of messages that are read of an unready resource. It has one for each of its conditions. */
 const detailsMax = 20;
 
 /** Fleet adds "Resource is current" to the error of any resource that has observed its spec. */
-function detailsOf(entry: RawObject): readonly string[] {
-  const texts = listOf(objectOf(entry["summary"])["message"]).filter((it) => typeof it === "string");
+function readDetails(entry: RawObject): readonly string[] {
+  const texts = toArray(toObject(entry["summary"])["message"]).filter((it) => typeof it === "string");
   return texts.filter((it) => it !== "" && it !== "Resource is current").slice(0, detailsMax);
 }
 
 /** `Deployment shop/web: Replicas: 0/1`. */
-function nonReadyMessage(entry: RawObject | undefined, source: ErrorSource): ErrorText {
+function describeNonReady(entry: RawObject | undefined, source: ErrorSource): ErrorText {
   if (entry === undefined) return noError;
-  const texts = detailsOf(entry);
+  const texts = readDetails(entry);
   const details = texts.length === 0 ? ["not ready"] : texts;
-  return readResourceError({ kind: entry["kind"], about: resourceOf(entry), details }, source);
+  return readResourceError({ kind: entry["kind"], about: formatResource(entry), details }, source);
 }
 
 /** `ConfigMap shop/settings differs in data.color`, `… is missing`. Omits the patch's values, which may come from a Secret. */
-function modifiedMessage(entry: RawObject | undefined, source: ErrorSource): ErrorText {
+function describeModified(entry: RawObject | undefined, source: ErrorSource): ErrorText {
   if (entry === undefined) return noError;
-  return readResourceError({ kind: entry["kind"], about: `${resourceOf(entry)} ${differenceOf(entry)}` }, source);
+  return readResourceError({ kind: entry["kind"], about: `${formatResource(entry)} ${describeDifference(entry)}` }, source);
 }
 
-function differenceOf(entry: RawObject): string {
+function describeDifference(entry: RawObject): string {
   // No object shows whether the Job succeeded, failed or was deleted by hand.
   if (isMissingJob(entry)) return "is missing: drop its ttlSecondsAfterFinished, or make it a Helm hook";
   if (isMissing(entry)) return "is missing";
-  if (flagOf(entry["missing"])) return "has another owner";
-  if (flagOf(entry["delete"])) return "is not in the commit";
-  const fields = patchedFields(entry["patch"]);
+  if (isTrue(entry["missing"])) return "has another owner";
+  if (isTrue(entry["delete"])) return "is not in the commit";
+  const fields = formatPatchedFields(entry["patch"]);
   return fields === "" ? "differs" : `differs in ${fields}`;
 }
 
 /** Fleet also sets `missing` for a resource that another release has taken over, and then adds `exist`. */
 function isMissing(entry: RawObject): boolean {
-  return flagOf(entry["missing"]) && !flagOf(entry["exist"]);
+  return isTrue(entry["missing"]) && !isTrue(entry["exist"]);
 }
 
 function isMissingResource(entry: RawObject): boolean {
@@ -113,7 +116,7 @@ function isMissingJob(entry: RawObject): boolean {
   return entry["kind"] === "Job" && isMissing(entry);
 }
 
-function resourceOf(entry: RawObject): string {
-  const namespace = nameOf(entry["namespace"]);
-  return `${nameOf(entry["kind"])} ${namespace === "" ? "" : `${namespace}/`}${nameOf(entry["name"])}`;
+function formatResource(entry: RawObject): string {
+  const namespace = toName(entry["namespace"]);
+  return `${toName(entry["kind"])} ${namespace === "" ? "" : `${namespace}/`}${toName(entry["name"])}`;
 }

@@ -18,9 +18,9 @@ export function isSameValue(one: unknown, other: unknown): boolean {
   const values = Object.values(one);
   const otherValues = Object.values(other);
   // The fields nearly always have the same order, and reading them by place takes half the time of reading them by name.
-  return names.every((name, place) => {
-    const otherName = otherNames[place] ?? name;
-    if (name === otherName) return isSameValue(values[place], otherValues[place]);
-    return isSameValue(values[place], Reflect.get(other, name)) && isSameValue(Reflect.get(one, otherName), otherValues[place]);
+  return names.every((name, index) => {
+    const otherName = otherNames[index] ?? name;
+    if (name === otherName) return isSameValue(values[index], otherValues[index]);
+    return isSameValue(values[index], Reflect.get(other, name)) && isSameValue(Reflect.get(one, otherName), otherValues[index]);
   });
 }

@@ -1,8 +1,8 @@
 import { hash } from "node:crypto";
 
-/** The length of `shortHash`. Each hash is compared with few others, such as the lines of one file, so 24 bits are enough. */
-export const hashLength = 4;
+/** The length of `toShortHash`. Each hash is compared with few others, such as the lines of one file, so 24 bits are enough. */
+export const shortHashLength = 4;
 
-export function shortHash(text: string): string {
-  return hash("sha256", text, "base64url").slice(0, hashLength);
+export function toShortHash(text: string): string {
+  return hash("sha256", text, "base64url").slice(0, shortHashLength);
 }

@@ -10,9 +10,9 @@ const sharedTextsMax = 100_000;
 export class StringPool {
   readonly #texts = new Map<string, string>();
 
-  share(text: string): string {
-    const known = this.#texts.get(text);
-    if (known !== undefined) return known;
+  intern(text: string): string {
+    const existing = this.#texts.get(text);
+    if (existing !== undefined) return existing;
     if (this.#texts.size >= sharedTextsMax) this.#texts.clear();
     this.#texts.set(text, text);
     return text;
@@ -22,26 +22,26 @@ export class StringPool {
    * Returns the record with shared strings. It reuses the uid of `before`, the object's former record. Otherwise every map and
    * log would hold its own copy of the uid, each from a different update.
    */
-  shareRecord(record: FleetRecord, before: FleetRecord | undefined): FleetRecord {
+  internRecord(record: FleetRecord, before: FleetRecord | undefined): FleetRecord {
     if (record.kind !== "BundleDeployment") return record;
-    const deploymentId = this.share(record.deploymentId);
+    const deploymentId = this.intern(record.deploymentId);
     return {
       ...record,
       uid: before?.uid ?? record.uid,
-      namespace: this.share(record.namespace),
-      name: this.share(record.name),
-      gitRepoName: this.share(record.gitRepoName),
-      bundleNamespace: this.share(record.bundleNamespace),
-      bundleName: this.share(record.bundleName),
-      clusterNamespace: this.share(record.clusterNamespace),
-      clusterName: this.share(record.clusterName),
-      commit: record.commit === null ? null : this.share(record.commit),
-      contentName: this.share(record.contentName),
+      namespace: this.intern(record.namespace),
+      name: this.intern(record.name),
+      gitRepoName: this.intern(record.gitRepoName),
+      bundleNamespace: this.intern(record.bundleNamespace),
+      bundleName: this.intern(record.bundleName),
+      clusterNamespace: this.intern(record.clusterNamespace),
+      clusterName: this.intern(record.clusterName),
+      commit: record.commit === null ? null : this.intern(record.commit),
+      contentName: this.intern(record.contentName),
       deploymentId,
-      stagedDeploymentId: record.stagedDeploymentId === deploymentId ? deploymentId : this.share(record.stagedDeploymentId),
-      appliedDeploymentId: record.appliedDeploymentId === deploymentId ? deploymentId : this.share(record.appliedDeploymentId),
-      ...(record.chartVersion !== undefined && { chartVersion: this.share(record.chartVersion) }),
-      ...(record.variant !== undefined && { variant: this.share(record.variant) }),
+      stagedDeploymentId: record.stagedDeploymentId === deploymentId ? deploymentId : this.intern(record.stagedDeploymentId),
+      appliedDeploymentId: record.appliedDeploymentId === deploymentId ? deploymentId : this.intern(record.appliedDeploymentId),
+      ...(record.chartVersion !== undefined && { chartVersion: this.intern(record.chartVersion) }),
+      ...(record.variant !== undefined && { variant: this.intern(record.variant) }),
     };
   }
 }

@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import { type RawObject, listOf, nameOf, objectOf, urlOf } from "./raw-value.ts";
+import { type RawObject, toArray, toName, toObject, toSafeUrl } from "./raw-value.ts";
 
 export const versionKinds = ["pin", "chart", "image"] as const;
 
@@ -17,7 +17,7 @@ export interface Version {
   readonly isMoved?: true | undefined;
 }
 
-/** A Bundle's versions for each way in which its targets read it, by `variantOf`. */
+/** A Bundle's versions for each way in which its targets read it, by `computeVariant`. */
 export type BundleVersions = Readonly<Record<string, readonly Version[]>>;
 
 /** The only image of a Bundle's chart whose tag Helm values can set. */
@@ -37,22 +37,22 @@ const digestDigits = 12;
  * A short hash of the options that choose which files of a Bundle are deployed: the chart, the folder for kustomize, and the
  * overlays. It is "" if none is set. A recording has this hash in the field `variant`, in place of the options.
  */
-export function variantOf({ helm, kustomize, yaml, variant }: RawObject): string {
-  if (variant !== undefined) return nameOf(variant);
-  const { repo, chart, version } = objectOf(helm);
-  const parts = [repo, chart, version, objectOf(kustomize)["dir"], ...listOf(objectOf(yaml)["overlays"])];
+export function computeVariant({ helm, kustomize, yaml, variant }: RawObject): string {
+  if (variant !== undefined) return toName(variant);
+  const { repo, chart, version } = toObject(helm);
+  const parts = [repo, chart, version, toObject(kustomize)["dir"], ...toArray(toObject(yaml)["overlays"])];
   if (parts.every((it) => !it)) return "";
   // A recording must not have a hash of the password in an address.
-  return hash("sha256", parts.map(urlOf).join("\n"), "base64url").slice(0, 8);
+  return hash("sha256", parts.map(toSafeUrl).join("\n"), "base64url").slice(0, 8);
 }
 
 /** Looks up a variant among the object's own keys only, because a recording can give a variant any name, even "constructor". */
-export function ofVariant<Value>(byVariant: Readonly<Record<string, Value>> | undefined, variant: string): Value | undefined {
+export function getByVariant<Value>(byVariant: Readonly<Record<string, Value>> | undefined, variant: string): Value | undefined {
   return byVariant !== undefined && Object.hasOwn(byVariant, variant) ? byVariant[variant] : undefined;
 }
 
 /** True for a text that can be an image's tag or a chart's version. False for a template or a range. */
-export function isTag(text: string): boolean {
+export function isValidTag(text: string): boolean {
   return /^\w[\w.+-]{0,127}$/.test(text);
 }
 
@@ -63,7 +63,7 @@ export interface ImageParts {
 }
 
 /** Splits `registry:5000/shop:1.2@sha256:…`. A part that is not written is "". */
-export function imageParts(reference: string): ImageParts {
+export function parseImageReference(reference: string): ImageParts {
   const [named = "", digest = ""] = reference.split("@", 2);
   const colon = named.lastIndexOf(":");
   const hasTag = colon > named.lastIndexOf("/");
@@ -71,9 +71,9 @@ export function imageParts(reference: string): ImageParts {
 }
 
 /** The version of an image; null if it has neither a tag nor a digest, or if its name, tag or digest is invalid. */
-export function imageVersion({ name, tag, digest }: ImageParts): Version | null {
+export function toImageVersion({ name, tag, digest }: ImageParts): Version | null {
   const isName = name.length <= imageNameMax && /^(?:[\w.-]+(?::\d{1,5})?\/)?[\w./-]*$/.test(name);
-  if (!isName || (tag !== "" && !isTag(tag)) || !/^(?:sha\d{3}:[0-9a-f]{12,128})?$/.test(digest)) return null;
+  if (!isName || (tag !== "" && !isValidTag(tag)) || !/^(?:sha\d{3}:[0-9a-f]{12,128})?$/.test(digest)) return null;
   const version = [tag, digest.slice(0, "sha256:".length + digestDigits)].filter((it) => it !== "").join("@");
   // V8 keeps a whole manifest in memory for as long as a slice of it lives, so the texts are copied.
   return version === "" ? null : (JSON.parse(JSON.stringify({ kind: "image", name, version })) as Version);
@@ -84,7 +84,7 @@ export function isSameVersion(one: Version, other: Version): boolean {
 }
 
 /** Removes duplicates and keeps at most `versionsMax` versions: the pin first, then charts, then images. */
-export function listedVersions(versions: readonly Version[]): readonly Version[] {
+export function normalizeVersions(versions: readonly Version[]): readonly Version[] {
   const distinct = new Map(versions.map((it) => [`${it.kind} ${it.name} ${it.version}`, it]));
   return versionKinds.flatMap((kind) => [...distinct.values()].filter((it) => it.kind === kind)).slice(0, versionsMax);
 }

@@ -1,16 +1,16 @@
 import { expect, test } from "vitest";
 import { sampleRollout } from "../../../test/support/samples/rollout.ts";
 import type { Rule } from "../notification/rule.ts";
-import { currentStatus } from "./gate-status.ts";
+import { buildCurrentGateStatus } from "./gate-status.ts";
 import type { Gate } from "./gate.ts";
-import type { Observation } from "./observation.ts";
+import type { GateObservation } from "./observation.ts";
 
 /** The status of a gate whose soak time began at noon, with Fleet's default interval between check-ins. */
 function countingStatus(healthyForMs: number): string {
   const gate = { passed: {}, deployedCommit: "b", announcedMs: Date.parse("2026-11-23T12:00Z") + healthyForMs } as Gate;
-  const observation = { silentNames: [], checkinMaxMs: 17 * 60_000 } as unknown as Observation;
+  const observation = { missedCheckinNames: [], checkinMaxMs: 17 * 60_000 } as unknown as GateObservation;
   const rule = { config: { healthyForMs } } as Rule;
-  return currentStatus(gate, { rule, rollout: sampleRollout("b", "ready"), observation }).description;
+  return buildCurrentGateStatus(gate, { rule, rollout: sampleRollout("b", "ready"), observation }).description;
 }
 
 test("a gate of seconds says what it waits for, and only a longer one names a time of day", () => {

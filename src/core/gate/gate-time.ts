@@ -1,9 +1,9 @@
-import type { GateTime } from "../message/history/for-history.ts";
+import type { GateTime } from "../message/history/history-data.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import type { Gate } from "./gate.ts";
 
 /** The state of a gate for the rollout's commit, as a history stores it. The times change only when the gate's status changes. */
-export function gateTimeOf(
+export function toGateTime(
   { passed, announcedMs, deployedCommit }: Gate,
   { key, phase }: Rollout,
   healthyForMs: number,

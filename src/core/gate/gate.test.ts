@@ -1,29 +1,29 @@
 import { expect, test } from "vitest";
 import { sampleRollout } from "../../../test/support/samples/rollout.ts";
 import type { Rule } from "../notification/rule.ts";
-import { type Gate, gateAfter } from "./gate.ts";
-import type { Observation } from "./observation.ts";
+import { type Gate, updateGate } from "./gate.ts";
+import type { GateObservation } from "./observation.ts";
 
 const rule = { config: { healthyForMs: 60_000 }, modified: "failure" } as Rule;
 const time = { content: "a", reports: "1", countedMs: 60_000, countedUntilMs: 60_000, provenMs: 60_000, isStopped: false };
 
 /** Whether b has passed at `now`, if its time is full and a cluster that Fleet does not name has been missing from 60 s on. */
 function hasPassed(passed: Gate["passed"], now: number, missingSinceMs = 60_000): boolean {
-  const observation: Observation = {
+  const observation: GateObservation = {
     ...time,
     areResourcesReady: true,
     healthySinceMs: 0,
     unreadySinceMs: Infinity,
-    troubles: [],
+    problems: [],
     checkinMaxMs: 0,
     missingSinceMs,
     checkedInMs: now,
-    silentFromMs: Infinity,
-    silentNames: [],
+    checkinDeadlineMs: Infinity,
+    missedCheckinNames: [],
     watched: { fromMs: 0, untilMs: now },
   };
   const before = { time, deployedCommit: "b", announcedMs: 0, passed, messages: 0 };
-  return gateAfter(before, { rule, rollout: sampleRollout("b", "deploying"), observation }, now).passed["b"] === "running";
+  return updateGate(before, { rule, rollout: sampleRollout("b", "deploying"), observation }, now).passed["b"] === "running";
 }
 
 test("while a BundleDeployment is missing no commit passes, and a success stays only through a short gap", () => {

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import type { JudgingSettings } from "../verdict/scope.ts";
-import type { Observation } from "./observation.ts";
+import type { EvaluationSettings } from "../verdict/scope.ts";
+import type { GateObservation } from "./observation.ts";
 
 /** How long one content has run healthy on one set of clusters. A commit that changes nothing does not restart this time. */
 export const healthyTimeSchema = z.object({
-  /** As in `Observation`. */
+  /** As in `GateObservation`. */
   content: z.string(),
   reports: z.string(),
   /** The healthy time that was watched, up to the time `countedUntilMs`. */
@@ -14,7 +14,10 @@ export const healthyTimeSchema = z.object({
   provenMs: z.number(),
   /** True while a cluster has missed its check-in. */
   isStopped: z.boolean(),
-  /** Set while an agent does not watch its resources (`Observation.blind`). No time is added then, and the counted time is kept. */
+  /**
+   * Set while an agent does not watch its resources (`GateObservation.unmonitored`). No time is added then, and the counted time
+   * is kept.
+   */
   isBlind: z.literal(true).optional(),
   /** After `isBlind` ends: the time by which the agents have reported what happened meanwhile. */
   seenFromMs: z.number().optional(),
@@ -22,12 +25,12 @@ export const healthyTimeSchema = z.object({
 export type HealthyTime = Readonly<z.infer<typeof healthyTimeSchema>>;
 
 /** Why the time restarts. "replaced": other content or clusters. "ill": the same content broke. "unfinished": Fleet has work. */
-export type Restart = "replaced" | "ill" | "unfinished";
+export type TimerRestartReason = "replaced" | "ill" | "unfinished";
 
 const checkMinMs = 1_000;
 const checkMaxMs = 120_000;
 /** A longer time between two checks of a gate was not watched: the Notification was suspended, or the clock has jumped. */
-export const unwatchedMs = 2 * checkMaxMs;
+export const checkGapMaxMs = 2 * checkMaxMs;
 /**
  * An agent reports within this time after a pause has ended or a schedule's window has opened. If all is well, the agent writes
  * nothing.
@@ -35,20 +38,20 @@ export const unwatchedMs = 2 * checkMaxMs;
 const catchUpMs = 10_000;
 
 /** The time between two checks of a gate that counts. Each check is stored, so a restart loses no more than this time. */
-export function checkEveryMs(healthyForMs: number): number {
+export function getGateCheckIntervalMs(healthyForMs: number): number {
   return Math.min(Math.max(Math.floor(healthyForMs / 20), checkMinMs), checkMaxMs);
 }
 
-export function startTime({ content, reports }: Observation, now: number): HealthyTime {
+export function startHealthyTime({ content, reports }: GateObservation, now: number): HealthyTime {
   return { content, reports, countedMs: 0, countedUntilMs: now, provenMs: 0, isStopped: false };
 }
 
 /** Why the healthy time must start again; null if it goes on. */
-export function whyRestart(
+export function findTimerRestartReason(
   time: HealthyTime,
-  observation: Observation,
-  { modified }: Pick<JudgingSettings, "modified">,
-): Restart | null {
+  observation: GateObservation,
+  { modified }: Pick<EvaluationSettings, "modified">,
+): TimerRestartReason | null {
   if (observation.content !== time.content) return "replaced";
   // An agent also reports drift that is ignored. Only a process that was watching can tell such a report from a fault.
   const mayBeDrift = modified === "ignore" && observation.watched.fromMs <= time.countedUntilMs;
@@ -57,24 +60,24 @@ export function whyRestart(
 }
 
 /** Adds the healthy time since the last check. Time counts only while the watches ran and the agents were online and watching. */
-export function addHealthyTime(before: HealthyTime, observation: Observation, now: number): HealthyTime {
+export function addHealthyTime(before: HealthyTime, observation: GateObservation, now: number): HealthyTime {
   const { watched, reports, healthySinceMs, checkedInMs } = observation;
-  const time = withBlindness(before, observation, now);
-  const isStopped = observation.silentNames.length > 0;
+  const time = applyMonitoringState(before, observation, now);
+  const isStopped = observation.missedCheckinNames.length > 0;
   if (isStopped || time.isStopped) return { ...time, reports, isStopped, countedMs: time.provenMs, countedUntilMs: now };
   // The check that finds a schedule's window closed still counts the time until then, or a short window would count for nothing.
   const untilMs = before.isBlind && time.isBlind ? time.countedUntilMs : watched.untilMs;
   const addedMs = Math.max(0, untilMs - Math.max(time.countedUntilMs, time.seenFromMs ?? 0, watched.fromMs, healthySinceMs));
-  const countedMs = time.countedMs + (addedMs > unwatchedMs ? 0 : addedMs);
+  const countedMs = time.countedMs + (addedMs > checkGapMaxMs ? 0 : addedMs);
   const countedUntilMs = Math.max(time.countedUntilMs, untilMs);
   const provenMs = Math.max(time.provenMs, countedMs - Math.max(0, countedUntilMs - checkedInMs));
   return { ...time, reports, countedMs, countedUntilMs, provenMs };
 }
 
-function withBlindness(time: HealthyTime, { blind }: Observation, now: number): HealthyTime {
-  if (blind !== undefined) return { ...time, isBlind: true };
-  const { isBlind, ...seeing } = time;
-  return isBlind ? { ...seeing, seenFromMs: now + catchUpMs } : time;
+function applyMonitoringState(time: HealthyTime, { unmonitored }: GateObservation, now: number): HealthyTime {
+  if (unmonitored !== undefined) return { ...time, isBlind: true };
+  const { isBlind, ...rest } = time;
+  return isBlind ? { ...rest, seenFromMs: now + catchUpMs } : time;
 }
 
 /** True if a fault that is reported now may have begun at any time while an agent did not watch its resources. */
@@ -83,9 +86,9 @@ export function isCatchingUp({ isBlind, seenFromMs = 0 }: HealthyTime, now: numb
 }
 
 /** When the counted time reaches `healthyForMs`, if nothing interrupts it. The result may be in the past. */
-export function fullAtMs(
+export function getSoakEndMs(
   { countedMs, countedUntilMs, seenFromMs = 0 }: HealthyTime,
-  observation: Observation,
+  observation: GateObservation,
   healthyForMs: number,
 ): number {
   return Math.max(countedUntilMs, seenFromMs, observation.healthySinceMs) + healthyForMs - countedMs;

@@ -1,20 +1,20 @@
-import { provenCheckinMs } from "../fleet/checkins.ts";
+import { getProvenCheckinMs } from "../fleet/checkins.ts";
 import { hash } from "node:crypto";
 import type { GitRepoView } from "../fleet/inventory.ts";
-import { clusterKeyOf } from "../fleet/record-key.ts";
-import type { JudgedDeployment } from "../verdict/clusters/judged.ts";
-import type { Judgement } from "../verdict/judge.ts";
+import { getClusterKey } from "../fleet/record-key.ts";
+import type { EvaluatedDeployment } from "../verdict/clusters/evaluate-deployment.ts";
+import type { RolloutEvaluation } from "../verdict/evaluate.ts";
 import type { Reason } from "../verdict/rollout.ts";
-import type { JudgingSettings } from "../verdict/scope.ts";
+import type { EvaluationSettings } from "../verdict/scope.ts";
 
 /** The time span in which the watches have delivered every change, without a break. */
-export interface WatchedSpan {
+export interface WatchedInterval {
   readonly fromMs: number;
   readonly untilMs: number;
 }
 
 /** What a gate sees of its target's clusters, whichever commit they name. */
-export interface Observation {
+export interface GateObservation {
   /** A hash of which cluster was given which content and options. Helm's revision shows a change that came and went unseen. */
   readonly content: string;
   /** A hash of the times of the agents' last reports. It reveals a fault that began and ended between two checks of the gate. */
@@ -25,7 +25,7 @@ export interface Observation {
   /** When the agents reported that resources are not ready, if nothing else is wrong; otherwise Infinity. */
   readonly unreadySinceMs: number;
   /** Why bundles do not run well, sorted by cluster. */
-  readonly troubles: readonly Reason[];
+  readonly problems: readonly Reason[];
   /** Since when one of the clusters may lack a BundleDeployment; Infinity if none does. */
   readonly missingSinceMs: number;
   /** The oldest of the clusters' last check-ins. An agent that has died since still looks healthy. */
@@ -33,61 +33,66 @@ export interface Observation {
   /** The longest time that a cluster may take for its next check-in. */
   readonly checkinMaxMs: number;
   /** When the first cluster will have missed its next check-in. */
-  readonly silentFromMs: number;
+  readonly checkinDeadlineMs: number;
   /** The clusters that have missed a check-in, sorted. */
-  readonly silentNames: readonly string[];
+  readonly missedCheckinNames: readonly string[];
   /** Set while an agent does not watch a bundle's resources, so its last report stays whatever happens (fleet-facts §2.5). */
-  readonly blind?: { readonly cause: "paused" | "offSchedule"; readonly names: readonly string[] } | undefined;
-  readonly watched: WatchedSpan;
+  readonly unmonitored?: { readonly cause: "paused" | "offSchedule"; readonly names: readonly string[] } | undefined;
+  readonly watched: WatchedInterval;
 }
 
 /** An agent that restarts just before its check-in is this much late. */
 const checkinSlackMs = 120_000;
 
-export function observationOf(
-  { judged, rollout }: Judgement,
-  { view, modified }: { view: GitRepoView } & Pick<JudgingSettings, "modified">,
-  watched: WatchedSpan,
-): Observation {
+export function buildGateObservation(
+  { evaluated, rollout }: RolloutEvaluation,
+  { view, modified }: { view: GitRepoView } & Pick<EvaluationSettings, "modified">,
+  watched: WatchedInterval,
+): GateObservation {
   // `maxOffline` does not apply: a gate needs every cluster to be healthy.
-  const lacksCluster = new Set(judged.map((it) => clusterKeyOf(it.deployment))).size < rollout.clusters.total;
-  const isComplete = judged.length > 0 && rollout.clusters.offline === 0 && !lacksCluster;
-  const troubled = judged.filter((it) => it.verdict.status !== "ready");
-  const isDip = isComplete && troubled.every((it) => isOnlyUnready(it, modified));
+  const isClusterMissing = new Set(evaluated.map((it) => getClusterKey(it.deployment))).size < rollout.clusters.total;
+  const isComplete = evaluated.length > 0 && rollout.clusters.offline === 0 && !isClusterMissing;
+  const unhealthy = evaluated.filter((it) => it.verdict.status !== "ready");
+  const isUnreadyPeriod = isComplete && unhealthy.every((it) => isOnlyUnready(it, modified));
   let healthySinceMs = isComplete ? 0 : Infinity;
   let checkinMaxMs = 0;
   let checkedInMs = Infinity;
-  let silentFromMs = Infinity;
-  const silent = new Set(rollout.clusters.offlineNames);
-  for (const { deployment, verdict, cluster } of judged) {
-    const record = view.clusterOf(deployment);
-    const [lastSeenMs, checkinIntervalMs] = [provenCheckinMs(record), record?.checkinIntervalMs ?? 0];
+  let checkinDeadlineMs = Infinity;
+  const missedCheckin = new Set(rollout.clusters.offlineNames);
+  for (const { deployment, verdict, cluster } of evaluated) {
+    const record = view.getCluster(deployment);
+    const [lastSeenMs, checkinIntervalMs] = [getProvenCheckinMs(record), record?.checkinIntervalMs ?? 0];
     const missedMs = lastSeenMs + checkinIntervalMs + checkinSlackMs;
     healthySinceMs = Math.max(healthySinceMs, verdict.okMs);
     checkedInMs = Math.min(checkedInMs, lastSeenMs);
     checkinMaxMs = Math.max(checkinMaxMs, checkinIntervalMs + checkinSlackMs);
-    silentFromMs = Math.min(silentFromMs, missedMs);
-    if (missedMs <= watched.untilMs) silent.add(cluster);
+    checkinDeadlineMs = Math.min(checkinDeadlineMs, missedMs);
+    if (missedMs <= watched.untilMs) missedCheckin.add(cluster);
   }
   return {
-    content: digestOf(judged.map(({ deployment }) => `${deployment.uid} ${deployment.deploymentId} ${deployment.helmRevision}`)),
-    reports: digestOf(judged.map(({ deployment }) => `${deployment.uid} ${deployment.reportedMs}`)),
-    areResourcesReady: judged.every(({ deployment }) => deployment.isReady),
+    content: hashLines(
+      evaluated.map(({ deployment }) => `${deployment.uid} ${deployment.deploymentId} ${deployment.helmRevision}`),
+    ),
+    reports: hashLines(evaluated.map(({ deployment }) => `${deployment.uid} ${deployment.reportedMs}`)),
+    areResourcesReady: evaluated.every(({ deployment }) => deployment.isReady),
     healthySinceMs,
-    unreadySinceMs: isDip ? troubled.reduce((ms, it) => Math.min(ms, it.deployment.reportedMs), Infinity) : Infinity,
-    troubles: troubled.flatMap((it) => it.reason ?? []).sort((one, other) => one.cluster.localeCompare(other.cluster, "en")),
+    unreadySinceMs: isUnreadyPeriod ? unhealthy.reduce((ms, it) => Math.min(ms, it.deployment.reportedMs), Infinity) : Infinity,
+    problems: unhealthy.flatMap((it) => it.reason ?? []).sort((one, other) => one.cluster.localeCompare(other.cluster, "en")),
     missingSinceMs: rollout.waitingFor.find((it) => it.code === "ClusterMissing")?.sinceMs ?? Infinity,
     checkedInMs,
     checkinMaxMs,
-    silentFromMs,
-    silentNames: [...silent].sort(),
-    blind: blindBy("paused", judged) ?? blindBy("offSchedule", judged),
+    checkinDeadlineMs,
+    missedCheckinNames: [...missedCheckin].sort(),
+    unmonitored: findUnmonitored("paused", evaluated) ?? findUnmonitored("offSchedule", evaluated),
     watched,
   };
 }
 
-function blindBy(cause: NonNullable<Observation["blind"]>["cause"], judged: readonly JudgedDeployment[]): Observation["blind"] {
-  const names = new Set(judged.filter((it) => it.deployment[cause]).map((it) => it.cluster));
+function findUnmonitored(
+  cause: NonNullable<GateObservation["unmonitored"]>["cause"],
+  evaluated: readonly EvaluatedDeployment[],
+): GateObservation["unmonitored"] {
+  const names = new Set(evaluated.filter((it) => it.deployment[cause]).map((it) => it.cluster));
   return names.size === 0 ? undefined : { cause, names: [...names].sort() };
 }
 
@@ -95,13 +100,16 @@ function blindBy(cause: NonNullable<Observation["blind"]>["cause"], judged: read
  * True if resources are not ready and nothing else is wrong. The code "NotReady" names only the first broken clause
  * (is-deployed-on-cluster.ts), so later clauses are checked here.
  */
-function isOnlyUnready({ deployment, assignment, verdict }: JudgedDeployment, modified: JudgingSettings["modified"]): boolean {
-  const { resourceError, nonModified, lacksResource, deployed, monitored } = deployment;
+function isOnlyUnready(
+  { deployment, assignment, verdict }: EvaluatedDeployment,
+  modified: EvaluationSettings["modified"],
+): boolean {
+  const { resourceError, nonModified, hasMissingResource, deployed, monitored } = deployment;
   const hasError = resourceError || deployed?.status !== "True" || monitored?.status !== "True";
-  const isWhole = nonModified || (modified === "ignore" && lacksResource !== true);
-  return assignment.health.code === "NotReady" && verdict.status === "updating" && !hasError && isWhole;
+  const isIntact = nonModified || (modified === "ignore" && hasMissingResource !== true);
+  return assignment.health.code === "NotReady" && verdict.status === "updating" && !hasError && isIntact;
 }
 
-function digestOf(lines: readonly string[]): string {
+function hashLines(lines: readonly string[]): string {
   return hash("sha256", lines.toSorted().join("\n"), "base64url").slice(0, 16);
 }

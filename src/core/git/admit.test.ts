@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type Admission, admit, type Position } from "./admit.ts";
+import { type Admission, admitCommit, type Position } from "./admit.ts";
 import type { RelationOrUnknown } from "./relation.ts";
 
 /** The candidate's relation to each base; the default is ahead. */
@@ -12,7 +12,7 @@ const at = (commit: string, epoch = 0) => ({ epoch, commit });
 
 describe("the order table", () => {
   test("first sight: nothing was reported, everything is admitted", () => {
-    expect(admit({ seen: [], candidate: { commit: "x", wanted: false } }, relations({}))).toEqual({
+    expect(admitCommit({ seen: [], candidate: { commit: "x", wanted: false } }, relations({}))).toEqual({
       kind: "admit",
       relation: "first",
       base: "",
@@ -28,23 +28,23 @@ describe("the order table", () => {
     ["unknown for now: hold and retry", "unknownYet", { kind: "awaitGit" }],
     ["unknown for ever: Fleet's observed order", "unknownEver", { kind: "admit", relation: "unknownEver", base: "a", epoch: 3 }],
   ] as const)("%s", (_, relation, admission) => {
-    expect(admit({ seen: [at("a", 2)], candidate: { commit: "x", wanted: false } }, relations({ a: relation }))).toEqual(
+    expect(admitCommit({ seen: [at("a", 2)], candidate: { commit: "x", wanted: false } }, relations({ a: relation }))).toEqual(
       admission,
     );
   });
 
   test("behind and wanted: a rollback opens an epoch and names the newer commit", () => {
-    const admission = admit({ seen: [at("z")], candidate: { commit: "y", wanted: true } }, relations({ z: "behind" }));
+    const admission = admitCommit({ seen: [at("z")], candidate: { commit: "y", wanted: true } }, relations({ z: "behind" }));
     expect(admission).toEqual({ kind: "admit", relation: "behind", base: "z", epoch: 1 });
   });
 
   test("diverged and wanted: a new epoch begins", () => {
-    const admission = admit({ seen: [at("z")], candidate: { commit: "y", wanted: true } }, relations({ z: "diverged" }));
+    const admission = admitCommit({ seen: [at("z")], candidate: { commit: "y", wanted: true } }, relations({ z: "diverged" }));
     expect(admission).toEqual({ kind: "admit", relation: "diverged", base: "z", epoch: 1 });
   });
 
   test("an attempt of unknown outcome counts as seen: behind it is a rollback although the acknowledged one is older", () => {
-    const admission = admit(
+    const admission = admitCommit(
       { seen: [at("a"), at("c")], candidate: { commit: "b", wanted: true } },
       relations({ a: "ahead", c: "behind" }),
     );
@@ -53,19 +53,19 @@ describe("the order table", () => {
 
   test("the relation is to the acknowledged commit if a later attempt may not have arrived", () => {
     const seen = [at("a"), at("b")];
-    const admission = admit({ seen, candidate: { commit: "b", wanted: true } }, relations({ a: "ahead", b: "same" }));
+    const admission = admitCommit({ seen, candidate: { commit: "b", wanted: true } }, relations({ a: "ahead", b: "same" }));
     expect(admission).toEqual({ kind: "admit", relation: "ahead", base: "a", epoch: 0 });
   });
 
   test("a repeated rollback stays in the epoch that it opened", () => {
     const seen = [at("z"), at("y", 1)];
-    const admission = admit({ seen, candidate: { commit: "y", wanted: true } }, relations({ z: "behind", y: "same" }));
+    const admission = admitCommit({ seen, candidate: { commit: "y", wanted: true } }, relations({ z: "behind", y: "same" }));
     expect(admission).toEqual({ kind: "admit", relation: "behind", base: "z", epoch: 1 });
   });
 
   test("going back to what was acknowledged, after an attempt at something newer, opens an epoch", () => {
     const seen = [at("a"), at("b")];
-    const admission = admit({ seen, candidate: { commit: "a", wanted: true } }, relations({ a: "same", b: "behind" }));
+    const admission = admitCommit({ seen, candidate: { commit: "a", wanted: true } }, relations({ a: "same", b: "behind" }));
     expect(admission).toEqual({ kind: "admit", relation: "behind", base: "b", epoch: 1 });
   });
 });
@@ -109,14 +109,14 @@ describe("any number of positions that the receiver may have seen", () => {
 
   test("the worst relation decides, as its reference model says", () => {
     property(({ seen, table, wanted }) => {
-      const admission = admit({ seen, candidate: { commit: "x", wanted } }, relations(table));
+      const admission = admitCommit({ seen, candidate: { commit: "x", wanted } }, relations(table));
       expect(describeAdmission(admission)).toBe(twin(new Set(seen.map(({ commit }) => table[commit] ?? "")), wanted));
     });
   });
 
   test("epochs never fall, and grow by one at most: only for a rollback, a diverged commit or an unknown relation", () => {
     property(({ seen, table, wanted }) => {
-      const admission = admit({ seen, candidate: { commit: "x", wanted } }, relations(table));
+      const admission = admitCommit({ seen, candidate: { commit: "x", wanted } }, relations(table));
       if (admission.kind !== "admit") return;
       const latest = Math.max(0, ...seen.map(({ epoch }) => epoch));
       const isStep = ["behind", "diverged", "unknownEver"].includes(admission.relation);

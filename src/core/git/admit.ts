@@ -9,7 +9,7 @@ export interface Position {
   readonly commit: string;
 }
 
-export interface Candidate {
+export interface CommitCandidate {
   readonly commit: string;
   /** True if Fleet is known to want this commit (`Rollout.wanted`). Only then can an older commit be reported. */
   readonly wanted: boolean;
@@ -40,8 +40,8 @@ export type Admitted = Extract<Admission, { kind: "admit" }>;
  *
  * `seen` is in the order of sending. `relationTo(base)` returns the candidate's relation to `base`.
  */
-export function admit(
-  { seen, candidate }: { seen: readonly Position[]; candidate: Candidate },
+export function admitCommit(
+  { seen, candidate }: { seen: readonly Position[]; candidate: CommitCandidate },
   relationTo: (base: string) => RelationOrUnknown,
 ): Admission {
   if (seen.length === 0) return { kind: "admit", relation: "first", base: "", epoch: 0 };
@@ -51,22 +51,24 @@ export function admit(
   const epoch = Math.max(...seen.map((position) => position.epoch));
   const relations = new Set<Relation>(compared.map(({ relation }) => relation as Relation));
   // Take the first match: the acknowledged position comes first, and the receiver is known to have seen it.
-  const baseOf = (relation: Relation) => compared.find((it) => it.relation === relation)?.position.commit ?? "";
-  const away = compared.findLastIndex(({ relation }) => relation !== "same" && relation !== "ahead");
-  const forwards = relations.has("ahead") ? "ahead" : "same";
-  if (away === -1) return { kind: "admit", relation: forwards, base: baseOf(forwards), epoch };
+  const findBase = (relation: Relation) => compared.find((it) => it.relation === relation)?.position.commit ?? "";
+  const lastNonAncestor = compared.findLastIndex(({ relation }) => relation !== "same" && relation !== "ahead");
+  const forwardRelation = relations.has("ahead") ? "ahead" : "same";
+  if (lastNonAncestor === -1) return { kind: "admit", relation: forwardRelation, base: findBase(forwardRelation), epoch };
   // An earlier try to report this same step may have opened the new epoch already.
-  const isOpened = seen.slice(away + 1).some((position) => position.epoch === epoch && position.commit === candidate.commit);
-  const opened = isOpened ? epoch : epoch + 1;
+  const isEpochOpen = seen
+    .slice(lastNonAncestor + 1)
+    .some((position) => position.epoch === epoch && position.commit === candidate.commit);
+  const nextEpoch = isEpochOpen ? epoch : epoch + 1;
   const newer = compared.findLast(({ relation }) => relation === "behind");
   if (newer !== undefined) {
     if (!candidate.wanted) return { kind: "unconfirmed", reason: "behind" };
     const { commit } = newer.position;
-    return { kind: "admit", relation: "behind", base: commit, epoch: opened };
+    return { kind: "admit", relation: "behind", base: commit, epoch: nextEpoch };
   }
   if (relations.has("diverged")) {
     if (!candidate.wanted) return { kind: "unconfirmed", reason: "diverged" };
-    return { kind: "admit", relation: "diverged", base: baseOf("diverged"), epoch: opened };
+    return { kind: "admit", relation: "diverged", base: findBase("diverged"), epoch: nextEpoch };
   }
-  return { kind: "admit", relation: "unknownEver", base: baseOf("unknownEver"), epoch: opened };
+  return { kind: "admit", relation: "unknownEver", base: findBase("unknownEver"), epoch: nextEpoch };
 }

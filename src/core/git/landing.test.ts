@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { changedFileOf, withoutDropped } from "./landing.ts";
+import { parseChangedFile, removeCancelledFiles } from "./landing.ts";
 
 const made = "@@ -0,0 +1,2 @@\n+a\n+b";
 const deleted = "@@ -1,2 +0,0 @@\n-a\n-b";
@@ -12,6 +12,6 @@ test.each([
   ["has a line moved in two steps", true, ["@@ -1,2 +1,3 @@\n+b\n a\n b", "@@ -1,3 +1,2 @@\n b\n a\n-b"]],
   ["is binary", true, [null, null]],
 ])("a file that %s counts for its landing: %s", (_, isKept, patches) => {
-  const files = patches.map((patch) => changedFileOf({ path: "a.yaml", oldPath: "a.yaml", patch }));
-  expect(withoutDropped(files)).toEqual(isKept ? files : []);
+  const files = patches.map((patch) => parseChangedFile({ path: "a.yaml", oldPath: "a.yaml", patch }));
+  expect(removeCancelledFiles(files)).toEqual(isKept ? files : []);
 });

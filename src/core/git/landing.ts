@@ -1,6 +1,6 @@
-import { shortHash } from "../fleet/short-hash.ts";
+import { toShortHash } from "../fleet/short-hash.ts";
 import type { PullRequest } from "./relation.ts";
-import { type TagEdits, tagEditsOf } from "./tag-edits.ts";
+import { type TagEdits, parseTagEdits } from "./tag-edits.ts";
 
 /** One way in which a change reached a branch: a merged pull request, or a pushed commit. */
 export interface Landing {
@@ -11,7 +11,7 @@ export interface Landing {
   /** null for a push. */
   readonly pullRequest: PullRequest | null;
   /** Set for a carried commit without a pull request. Its lines count as its carrier's, and it gets no entry in the ledger. */
-  readonly isOfCarrier?: true | undefined;
+  readonly isPartOfCarrier?: true | undefined;
   /** The difference to the commit before it on the branch. null if the host did not list every file. */
   readonly files: readonly ChangedFile[] | null;
   /** The landings of other branches that came with it, oldest first: by a promotion, in a stack, or as a cherry-pick. */
@@ -27,7 +27,7 @@ export interface Landings {
 }
 
 /** How Fleet's commit differs from the ledger's. */
-export interface LandingsBetween {
+export interface LandingsDelta {
   /** The landings that only the new commit has, and those that only the ledger's has. Oldest first. */
   readonly gained: readonly Landing[];
   readonly lost: readonly Landing[];
@@ -35,7 +35,7 @@ export interface LandingsBetween {
    * The difference from the commit at which `lost` begins to the commit at which `gained` begins, if these differ. Fleet's commit
    * and the ledger's both contain these landings, so only their lines count.
    */
-  readonly between?: LandingsBetween | undefined;
+  readonly between?: LandingsDelta | undefined;
   /** False if the lists leave a gap, or the host did not give them. Their lines then prove nothing. */
   readonly isExact: boolean;
 }
@@ -47,15 +47,15 @@ export interface ChangedFile {
   /** By the hash of a line: how often it was added (above 0) or removed (below 0). Empty if lines do not show the change. */
   readonly lines: Readonly<Record<string, number>>;
   /** Where the changed lines are in the file, from the top. Absent if that is not known, or there are too many blocks. */
-  readonly blocks?: readonly Block[] | undefined;
+  readonly blocks?: readonly DiffBlock[] | undefined;
   /** Set if every changed line names an image or a version. */
   readonly isBump?: true | undefined;
-  /** The image tags that the patch changes, if the file may hold Helm values (`tagEditsOf`). */
+  /** The image tags that the patch changes, if the file may hold Helm values (`parseTagEdits`). */
   readonly tags?: TagEdits | undefined;
 }
 
 /** Adjacent changed lines. `line` is the number of the first one, in the file before the change. */
-export interface Block {
+export interface DiffBlock {
   readonly line: number;
   readonly removed: number;
   readonly added: number;
@@ -71,13 +71,13 @@ const linesMax = 5_000;
  * Reduces a patch to hashes of its lines and the images that it names, so that no line of a repository is held in memory or
  * stored. Empty lines do not count.
  */
-export function changedFileOf(file: { path: string; oldPath: string; patch: string | null }): ChangedFile {
+export function parseChangedFile(file: { path: string; oldPath: string; patch: string | null }): ChangedFile {
   const changed = (file.patch ?? "").split("\n").filter((it) => /^[+-]\s*\S/.test(it));
   const lines = new Map<string, number>();
   if (changed.length <= linesMax)
-    for (const line of changed) addCount(lines, shortHash(line.slice(1).trimEnd()), line.startsWith("+") ? 1 : -1);
-  const tags = mayHoldValues(file) ? tagEditsOf(file.patch) : undefined;
-  const blocks = blocksOf(file.patch ?? "");
+    for (const line of changed) addCount(lines, toShortHash(line.slice(1).trimEnd()), line.startsWith("+") ? 1 : -1);
+  const tags = mayHoldValues(file) ? parseTagEdits(file.patch) : undefined;
+  const blocks = parseBlocks(file.patch ?? "");
   return {
     path: file.path,
     oldPath: file.oldPath,
@@ -88,8 +88,8 @@ export function changedFileOf(file: { path: string; oldPath: string; patch: stri
   };
 }
 
-function blocksOf(patch: string): readonly Block[] {
-  const blocks: Block[] = [];
+function parseBlocks(patch: string): readonly DiffBlock[] {
+  const blocks: DiffBlock[] = [];
   let line = 0;
   for (const text of patch.split("\n")) {
     const [, start, count] = /^@@ -(\d{1,9})(?:,(\d{1,9}))? /.exec(text) ?? [];
@@ -110,15 +110,15 @@ function blocksOf(patch: string): readonly Block[] {
  * Takes the files of a landing's commits, oldest first. Leaves out a file if one commit only added lines to it, and the next one
  * took just these away. A squash of the same commits would not have that file either.
  */
-export function withoutDropped(files: readonly ChangedFile[]): readonly ChangedFile[] {
+export function removeCancelledFiles(files: readonly ChangedFile[]): readonly ChangedFile[] {
   const byPath = Map.groupBy(files, (it) => it.path);
-  return files.filter((it) => !isDropped(byPath.get(it.path) ?? []));
+  return files.filter((it) => !isCancelledOut(byPath.get(it.path) ?? []));
 }
 
-function isDropped(changes: readonly ChangedFile[]): boolean {
+function isCancelledOut(changes: readonly ChangedFile[]): boolean {
   if (changes.length !== 2 || changes.some((it) => it.path !== it.oldPath || it.blocks?.length !== 1)) return false;
-  const [made, taken] = changes.flatMap((it) => it.blocks ?? []) as [Block, Block];
-  return made.removed + taken.added === 0 && made.line === taken.line && made.added === taken.removed;
+  const [addition, removal] = changes.flatMap((it) => it.blocks ?? []) as [DiffBlock, DiffBlock];
+  return addition.removed + removal.added === 0 && addition.line === removal.line && addition.added === removal.removed;
 }
 
 /** True for fleet.yaml, and for any file that it may name in `valuesFiles`. */
@@ -134,12 +134,12 @@ export function addCount(counts: Map<string, number>, key: string, count: number
 }
 
 /** The landings and all that they carry, in one list. Each landing comes after the landings that it carries. */
-export function withCarried(landings: readonly Landing[]): readonly Landing[] {
-  return landings.flatMap((it) => [...withCarried(it.carries), it]);
+export function flattenLandings(landings: readonly Landing[]): readonly Landing[] {
+  return landings.flatMap((it) => [...flattenLandings(it.carries), it]);
 }
 
 /** The pull requests of the landings, oldest first, each once. */
-export function pullRequestsIn(landings: readonly Landing[]): readonly PullRequest[] {
-  const all = withCarried(landings).flatMap((it) => it.pullRequest ?? []);
+export function listLandedPullRequests(landings: readonly Landing[]): readonly PullRequest[] {
+  const all = flattenLandings(landings).flatMap((it) => it.pullRequest ?? []);
   return [...new Map(all.map((it) => [it.number, it])).values()];
 }

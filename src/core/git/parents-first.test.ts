@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parentsFirst } from "./parents-first.ts";
+import { sortParentsFirst } from "./parents-first.ts";
 
 /** Each word is a commit, and then its parents. */
 test.each([
@@ -8,5 +8,5 @@ test.each([
   ["dbc ca ba ax", "abcd"],
 ])("%s becomes %s", (listed, sorted) => {
   const commits = listed.split(" ").map(([sha = "", ...parents]) => ({ sha, parents }));
-  expect(parentsFirst(commits).map((it) => it.sha)).toEqual(sorted.split(""));
+  expect(sortParentsFirst(commits).map((it) => it.sha)).toEqual(sorted.split(""));
 });

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { parseRepository, projectOf } from "./parse-repository.ts";
+import { parseRepository, getRepositoryProject } from "./parse-repository.ts";
 
 describe("repository names from every form that a GitRepo's repo may have", () => {
   test.each([
@@ -44,7 +44,7 @@ describe("repository names from every form that a GitRepo's repo may have", () =
         `https://dev.azure.com/acme/${written}/_git/${written}`,
         `git@ssh.dev.azure.com:v3/acme/${written}/${written}`,
       ])
-        expect([projectOf(parseRepository(repo)), parseRepository(repo)?.name]).toEqual([project, project]);
+        expect([getRepositoryProject(parseRepository(repo)), parseRepository(repo)?.name]).toEqual([project, project]);
     }
   });
 

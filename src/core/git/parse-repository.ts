@@ -18,31 +18,31 @@ const pathPart = /^(?!\.\.?$)~?(?:[\w .()[\]!&@^-]|[^\p{ASCII}\p{C}\p{Zl}\p{Zp}]
  */
 export function parseRepository(repo: string): Repository | null {
   if (repo.length > 2_048) return null;
-  const before = known.get(repo);
-  if (before !== undefined) return before;
-  const repository = parse(repo);
-  if (known.size >= limits.gitReposKnownMax) known.clear();
-  known.set(repo, repository);
+  const cached = parsedCache.get(repo);
+  if (cached !== undefined) return cached;
+  const repository = parseUncached(repo);
+  if (parsedCache.size >= limits.cachedGitReposMax) parsedCache.clear();
+  parsedCache.set(repo, repository);
   return repository;
 }
 
 /** A cache: every step needs the repository of every stream, and parsing a URL is expensive. */
-const known = new Map<string, Repository | null>();
+const parsedCache = new Map<string, Repository | null>();
 
-function parse(repo: string): Repository | null {
-  const location = locate(repo.trim());
+function parseUncached(repo: string): Repository | null {
+  const location = splitHostAndPath(repo.trim());
   if (location === null || repo.trim().includes(" ")) return null;
   const parts = location.path
     .split("/")
     .filter((part) => part !== "")
-    .map(decoded);
+    .map(decodePathPart);
   const name = (parts.pop() ?? "").replace(/\.git$/, "");
   if (parts.length === 0 || ![...parts, name].every((part) => pathPart.test(part))) return null;
-  return { host: canonicalHost(location.host), owner: parts.join("/"), name };
+  return { host: normalizeHost(location.host), owner: parts.join("/"), name };
 }
 
 /** "" if the percent signs encode no text. */
-function decoded(part: string): string {
+function decodePathPart(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {
@@ -50,14 +50,14 @@ function decoded(part: string): string {
   }
 }
 
-function locate(repo: string): { host: string; path: string } | null {
+function splitHostAndPath(repo: string): { host: string; path: string } | null {
   const url = URL.parse(repo);
   if (url !== null && schemes.has(url.protocol)) return url.hostname === "" ? null : { host: url.hostname, path: url.pathname };
   const [, host, path] = scpLike.exec(repo) ?? [];
   return host === undefined || path === undefined ? null : { host, path };
 }
 
-function canonicalHost(host: string): string {
+function normalizeHost(host: string): string {
   const lower = host.toLowerCase();
   return lower === "ssh.github.com" || lower === "www.github.com" ? "github.com" : lower;
 }
@@ -67,7 +67,7 @@ function canonicalHost(host: string): string {
  * ORG/PROJECT/_git/NAME and v3/ORG/PROJECT/NAME, and may leave out a project that is named as the repository. Bitbucket writes
  * scm/KEY/NAME and KEY/NAME.
  */
-export function projectOf(repository: Repository | null): string {
+export function getRepositoryProject(repository: Repository | null): string {
   if (repository === null) return "";
   const { host, owner, name } = repository;
   const parts = owner.split("/");
@@ -77,28 +77,28 @@ export function projectOf(repository: Repository | null): string {
 }
 
 /** "host/owner/name", lower case: the key under which a repository's history is kept (GitHub's names are case-insensitive). */
-export function repositoryKey(repository: Repository): string {
-  const before = keys.get(repository);
-  if (before !== undefined) return before;
+export function getRepositoryKey(repository: Repository): string {
+  const cached = keyCache.get(repository);
+  if (cached !== undefined) return cached;
   const key = `${repository.host}/${repository.owner}/${repository.name}`.toLowerCase();
-  keys.set(repository, key);
+  keyCache.set(repository, key);
   return key;
 }
 
 /**
- * A key that is equal for all spellings of one repository: its `repositoryKey`, or the text itself if it cannot be parsed. Always
- * compare `spec.repo` values by this key.
+ * A key that is equal for all spellings of one repository: its `getRepositoryKey`, or the text itself if it cannot be parsed.
+ * Always compare `spec.repo` values by this key.
  */
-export function repositoryKeyOf(repo: string): string {
+export function parseRepositoryKey(repo: string): string {
   const repository = parseRepository(repo);
-  return repository === null ? repo : repositoryKey(repository);
+  return repository === null ? repo : getRepositoryKey(repository);
 }
 
 /** "host/owner", lower case: the owner whose rate limits a request counts against. */
-export function ownerKey(repository: Repository): string {
-  const key = repositoryKey(repository);
+export function getOwnerKey(repository: Repository): string {
+  const key = getRepositoryKey(repository);
   return key.slice(0, key.lastIndexOf("/"));
 }
 
 /** A cache: every read of the history needs the key. */
-const keys = new WeakMap<Repository, string>();
+const keyCache = new WeakMap<Repository, string>();

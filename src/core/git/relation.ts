@@ -4,10 +4,10 @@
  * `unknownEver`: the commit is not in the repository, or its host cannot be asked. Only the order observed in Fleet is known.
  */
 export type Relation = "same" | "ahead" | "behind" | "diverged" | "unknownEver";
-export type Unknown = "unknownYet" | "unknownEver";
-export type RelationOrUnknown = Relation | Unknown;
+export type UnknownResult = "unknownYet" | "unknownEver";
+export type RelationOrUnknown = Relation | UnknownResult;
 /** Finds the relation of `head` to `base`. */
-export type RelationOf = (base: string, head: string) => RelationOrUnknown;
+export type RelationLookup = (base: string, head: string) => RelationOrUnknown;
 
 /** The repository of a GitRepo, from any form of `spec.repo`. `host` is lower case; `owner` and `name` keep their case. */
 export interface Repository {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Version } from "../fleet/version.ts";
-import { tagEditsOf } from "./tag-edits.ts";
+import { parseTagEdits } from "./tag-edits.ts";
 
 const text = (sign: string, all: readonly Version[]) => all.map((it) => `${sign}${it.name}:${it.version}`);
 
@@ -22,6 +22,6 @@ test.each([
   ["a comment", "+# tag: v2", "none"],
   ["only another value", "   image:\n-    pullPolicy: Never\n+    pullPolicy: Always", ""],
 ])("%s", (_name, hunk, expected) => {
-  const { removed = [], added = [], others = "" } = tagEditsOf(`@@ -1 +1 @@\n${hunk}`) ?? {};
+  const { removed = [], added = [], others = "" } = parseTagEdits(`@@ -1 +1 @@\n${hunk}`) ?? {};
   expect([...text("-", removed), ...text("+", added), others].join(" ")).toBe(expected);
 });

@@ -2,13 +2,13 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sampleClusters, sampleGitRepo, sampleRollout } from "../../../test/support/samples/rollout.ts";
 import type { RelationOrUnknown } from "../git/relation.ts";
-import { statusDescription } from "../message/status/status-description.ts";
-import { compose } from "../message/compose.ts";
+import { buildCommitStatus } from "../message/status/status-description.ts";
+import { composeRolloutMessage } from "../message/compose.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import { combineRollouts } from "./combine-rollouts.ts";
-import { groupOf } from "./repository-group.ts";
+import { resolveRepositoryGroup } from "./repository-group.ts";
 
-const group = groupOf(sampleGitRepo(), () => []);
+const group = resolveRepositoryGroup(sampleGitRepo(), () => []);
 const member = (name: string, commit: string, phase: Rollout["phase"], fields: Partial<Rollout> = {}) =>
   sampleRollout(commit, phase, { ...fields, gitRepo: sampleGitRepo({ name, commit }) });
 /** Commits are letters, and each descends from the earlier ones. */
@@ -109,7 +109,7 @@ describe("the group's status text", () => {
   const descriptionOf = (event: "GitRepoDeploying" | "GitRepoReady" | "GitRepoFailed", members: readonly Rollout[]) => {
     const rollout = combined(members);
     if (rollout === null) throw new Error("history is known");
-    return statusDescription(compose(rollout, { ...content, event }, 0));
+    return buildCommitStatus(composeRolloutMessage(rollout, { ...content, event }, 0));
   };
   const many = (count: number, phase: Rollout["phase"]) =>
     Array.from({ length: count }, (_, index) => member(`g${index}`, "b", phase));

@@ -1,7 +1,7 @@
 import type { AppName } from "../fleet/record.ts";
-import type { RelationOf } from "../git/relation.ts";
+import type { RelationLookup } from "../git/relation.ts";
 import { limits } from "../limits.ts";
-import { phaseOf } from "../verdict/phase.ts";
+import { computePhase } from "../verdict/phase.ts";
 import type { ClusterCounts, GitRepoCounts, Rollout } from "../verdict/rollout.ts";
 import type { RepositoryGroup } from "./repository-group.ts";
 
@@ -13,16 +13,16 @@ import type { RepositoryGroup } from "./repository-group.ts";
  */
 export function combineRollouts(
   { group, members }: { group: RepositoryGroup; members: readonly Rollout[] },
-  relation: RelationOf,
+  relation: RelationLookup,
 ): Rollout | null {
   const sorted = members.toSorted((one, other) => (one.gitRepo.name < other.gitRepo.name ? -1 : 1));
   const [first] = sorted;
   if (first === undefined) throw new Error("a group has at least one GitRepo");
-  const commit = newestCommit(sorted, relation);
+  const commit = findNewestCommit(sorted, relation);
   if (commit === null) return null;
-  const there = sorted.filter((it) => it.key.commit === commit);
+  const atCommit = sorted.filter((it) => it.key.commit === commit);
   const gitRepos = countGitRepos(sorted, commit);
-  const failed = failedMember(there, gitRepos);
+  const failed = findFailedMember(atCommit, gitRepos);
   return {
     gitRepo: {
       ...first.gitRepo,
@@ -30,7 +30,7 @@ export function combineRollouts(
       revision: "",
       labels: {},
       annotations: {},
-      app: { name: group.name, ...sharedStageOf(sorted) },
+      app: { name: group.name, ...getSharedStage(sorted) },
       bundleApps: undefined,
       creationMs: Math.min(...sorted.map((it) => it.gitRepo.creationMs)),
     },
@@ -42,20 +42,20 @@ export function combineRollouts(
       generation: sum(sorted, (it) => it.key.generation),
       forceSyncGeneration: sum(sorted, (it) => it.key.forceSyncGeneration),
     },
-    phase: phaseOf({ hasFailed: failed !== null, isDeployed: gitRepos.ready === gitRepos.total }),
-    applied: there.length === sorted.length && there.every((it) => it.applied),
+    phase: computePhase({ hasFailed: failed !== null, isDeployed: gitRepos.ready === gitRepos.total }),
+    applied: atCommit.length === sorted.length && atCommit.every((it) => it.applied),
     confirming: false,
     waitingFor: sorted.flatMap((it) => it.waitingFor).slice(0, limits.reasonsMax),
     failure: failed?.failure ?? null,
     clusters: countClusters(sorted.map((it) => it.clusters)),
     bundles: sum(sorted, (it) => it.bundles),
-    changed: there.some((it) => it.changed),
-    ...(there.some((it) => it.changed) &&
-      there.every((it) => !it.changed || it.isChangeInherited === true) && { isChangeInherited: true }),
-    startedMs: Math.min(...there.map((it) => it.startedMs)),
-    wanted: there.every((it) => it.wanted),
+    changed: atCommit.some((it) => it.changed),
+    ...(atCommit.some((it) => it.changed) &&
+      atCommit.every((it) => !it.changed || it.isChangeInherited === true) && { isChangeInherited: true }),
+    startedMs: Math.min(...atCommit.map((it) => it.startedMs)),
+    wanted: atCommit.every((it) => it.wanted),
     gitRepos,
-    ...(there.some((it) => it.gitRepo.revision !== "") && { isPinned: true }),
+    ...(atCommit.some((it) => it.gitRepo.revision !== "") && { isPinned: true }),
   };
 }
 
@@ -63,7 +63,7 @@ export function combineRollouts(
  * The member whose failure is reported for the group; null if there is none. A failure from before the commit counts only once
  * all other members have an outcome, because the commit's author waits for these outcomes.
  */
-function failedMember(members: readonly Rollout[], { total, ready, failed }: GitRepoCounts): Rollout | null {
+function findFailedMember(members: readonly Rollout[], { total, ready, failed }: GitRepoCounts): Rollout | null {
   const failing = members.filter((it) => it.phase === "failed");
   const own = failing.find((it) => it.failure?.standingSinceMs === undefined);
   // The newest failure is the one that may not have been reported yet.
@@ -75,33 +75,33 @@ function failedMember(members: readonly Rollout[], { total, ready, failed }: Git
  * The newest commit that any member shows; "" if none shows a commit, and null while git's order is not known yet. Among
  * unrelated commits, the one whose rollout began last is the newest.
  */
-function newestCommit(members: readonly Rollout[], relation: RelationOf): string | null {
+function findNewestCommit(members: readonly Rollout[], relation: RelationLookup): string | null {
   const startedMs = new Map<string, number>();
-  for (const { key, startedMs: began } of members) {
-    if (key.commit !== "") startedMs.set(key.commit, Math.max(began, startedMs.get(key.commit) ?? -Infinity));
+  for (const { key, startedMs: beganMs } of members) {
+    if (key.commit !== "") startedMs.set(key.commit, Math.max(beganMs, startedMs.get(key.commit) ?? -Infinity));
   }
   let newest = "";
   let isKnown = true;
-  for (const [commit, began] of startedMs) {
+  for (const [commit, beganMs] of startedMs) {
     const order = newest === "" ? "ahead" : relation(newest, commit);
     if (order === "unknownYet") isKnown = false;
     const isUnrelated = order === "diverged" || order === "unknownEver";
-    if (order === "ahead" || (isUnrelated && began >= (startedMs.get(newest) ?? -Infinity))) newest = commit;
+    if (order === "ahead" || (isUnrelated && beganMs >= (startedMs.get(newest) ?? -Infinity))) newest = commit;
   }
   return isKnown ? newest : null;
 }
 
-function sharedStageOf(members: readonly Rollout[]): Pick<AppName, "stage"> {
+function getSharedStage(members: readonly Rollout[]): Pick<AppName, "stage"> {
   const [stage, ...others] = new Set(members.map((it) => it.gitRepo.app?.stage));
   return stage === undefined || others.length > 0 ? {} : { stage };
 }
 
 function countGitRepos(members: readonly Rollout[], commit: string): GitRepoCounts {
   const names = (wanted: (rollout: Rollout) => boolean) => members.filter(wanted).map((it) => it.gitRepo.name);
-  const isThere = ({ key }: Rollout) => key.commit === commit;
-  const ready = names((it) => isThere(it) && it.phase === "ready");
-  const failed = names((it) => isThere(it) && it.phase === "failed");
-  const waiting = names((it) => !isThere(it) || it.phase === "deploying");
+  const isAtCommit = ({ key }: Rollout) => key.commit === commit;
+  const ready = names((it) => isAtCommit(it) && it.phase === "ready");
+  const failed = names((it) => isAtCommit(it) && it.phase === "failed");
+  const waiting = names((it) => !isAtCommit(it) || it.phase === "deploying");
   return {
     total: members.length,
     ready: ready.length,

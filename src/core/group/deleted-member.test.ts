@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { bundleDeployment, cluster, gitRepo, notification, type Rollout, shaOf } from "../../../bench/rollout-objects.ts";
 import { modifiedRollout, noOthers, put } from "../../../test/support/samples/rollout-inputs.ts";
 import { newCoreState } from "../state/core-state.ts";
-import { anyRepository } from "../notification/resolving/repository-policy.ts";
-import { type CoreInput, dueMs, step } from "../step.ts";
+import { allowAnyRepository } from "../notification/resolving/repository-policy.ts";
+import { type CoreInput, getNextStepMs, step } from "../step.ts";
 
 const startMs = Date.UTC(2026, 10, 23, 14);
 const rolloutOf = (name: string): Rollout => ({
@@ -29,7 +29,7 @@ interface Change {
 
 /** The events reported for the repository as the changes arrive, in order. */
 function reported(changes: readonly Change[]): readonly string[] {
-  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   const texts: string[] = [];
   let now = startMs;
   for (const { inputs, lastsMs } of changes) {
@@ -37,7 +37,7 @@ function reported(changes: readonly Change[]): readonly string[] {
     for (
       const endMs = now + lastsMs;
       now < endMs;
-      now = Math.min(endMs, Math.max(now + 1, waiting.length > 0 ? 0 : dueMs(state)))
+      now = Math.min(endMs, Math.max(now + 1, waiting.length > 0 ? 0 : getNextStepMs(state)))
     ) {
       waiting = step(state, waiting, now).flatMap((effect): CoreInput[] => {
         if (effect.kind === "save") return [{ kind: "saved", namespace: effect.document.namespace, name: effect.document.name }];

@@ -1,7 +1,7 @@
 import { limits } from "../limits.ts";
 import type { RolloutMemory } from "../verdict/tracking/memory.ts";
 import { restoreMemory } from "../verdict/tracking/stored-memory.ts";
-import type { JudgedMember } from "./repository-groups.ts";
+import type { EvaluatedMember } from "./repository-groups.ts";
 
 /** Half of what the CRD allows for one stream. The memory of a GitRepo grows with its clusters. */
 const memoriesBytesMax = 131_072;
@@ -10,9 +10,9 @@ const memoriesBytesMax = 131_072;
  * The rollout memories that a group's stream stores, one a line, so that a restart postpones no deadline. Keeps only the oldest
  * rollouts that have not been ready for a while: one failed member is enough for the group to fail.
  */
-export function memoriesOf(judged: readonly JudgedMember[], now: number): string {
+export function serializeMemberMemories(evaluated: readonly EvaluatedMember[], now: number): string {
   let bytes = 0;
-  return judged
+  return evaluated
     .filter(
       ({ memory, rollout }) => memory !== "" && rollout.phase !== "ready" && now - rollout.startedMs >= limits.storedSinceMs,
     )
@@ -25,8 +25,8 @@ export function memoriesOf(judged: readonly JudgedMember[], now: number): string
     .join("\n");
 }
 
-/** Finds one GitRepo's memory in the text of `memoriesOf`; null if it is not there. */
-export function memoryIn(text: string, uid: string): RolloutMemory | null {
+/** Finds one GitRepo's memory in the text of `serializeMemberMemories`; null if it is not there. */
+export function findMemberMemory(text: string, uid: string): RolloutMemory | null {
   for (const line of text.split("\n")) {
     const memory = line.includes(uid) ? restoreMemory(line) : null;
     if (memory?.key?.gitRepoUid === uid) return memory;

@@ -4,7 +4,7 @@ import { isSameValue } from "../fleet/same-record.ts";
 import type { RepositoryGroup } from "./repository-group.ts";
 
 /** The verdict on one GitRepo of a group, under one grouping rule. */
-export interface JudgedMember {
+export interface EvaluatedMember {
   readonly rule: Rule;
   readonly rollout: Rollout;
   /** The GitRepo's rollout memory for a restart; "" if another stream stores it. */
@@ -14,13 +14,13 @@ export interface JudgedMember {
 interface Membership {
   readonly group: RepositoryGroup;
   /** At least one. */
-  readonly judged: readonly JudgedMember[];
+  readonly evaluated: readonly EvaluatedMember[];
 }
 
-export interface KnownGroup {
+export interface GroupWithMembers {
   readonly group: RepositoryGroup;
   /** By the GitRepo's uid; at least one. */
-  readonly members: ReadonlyMap<string, readonly JudgedMember[]>;
+  readonly members: ReadonlyMap<string, readonly EvaluatedMember[]>;
 }
 
 /**
@@ -29,31 +29,31 @@ export interface KnownGroup {
  */
 export class RepositoryGroups {
   /** By the group's uid. */
-  readonly #groups = new Map<string, KnownGroup & { readonly members: Map<string, readonly JudgedMember[]> }>();
+  readonly #groups = new Map<string, GroupWithMembers & { readonly members: Map<string, readonly EvaluatedMember[]> }>();
   /** The uid of each GitRepo's group, by the GitRepo's uid. */
-  readonly #groupOf = new Map<string, string>();
+  readonly #groupUids = new Map<string, string>();
 
   /** Records a GitRepo's verdicts and returns the uids of the changed groups. A poll that shows nothing new changes none. */
-  put(gitRepoUid: string, { group, judged }: Membership): readonly string[] {
-    const left = this.#groupOf.get(gitRepoUid) === group.uid ? [] : this.remove(gitRepoUid);
-    const known = this.#groups.get(group.uid) ?? { group, members: new Map<string, readonly JudgedMember[]>() };
-    const isSame = isSameJudgement(known.members.get(gitRepoUid) ?? [], judged);
-    known.members.set(gitRepoUid, judged);
+  put(gitRepoUid: string, { group, evaluated }: Membership): readonly string[] {
+    const leftGroups = this.#groupUids.get(gitRepoUid) === group.uid ? [] : this.remove(gitRepoUid);
+    const known = this.#groups.get(group.uid) ?? { group, members: new Map<string, readonly EvaluatedMember[]>() };
+    const isSame = isSameEvaluation(known.members.get(gitRepoUid) ?? [], evaluated);
+    known.members.set(gitRepoUid, evaluated);
     this.#groups.set(group.uid, known);
-    this.#groupOf.set(gitRepoUid, group.uid);
-    return isSame ? left : [...left, group.uid];
+    this.#groupUids.set(gitRepoUid, group.uid);
+    return isSame ? leftGroups : [...leftGroups, group.uid];
   }
 
   /** null if the GitRepo is in no group. */
-  groupUidOf(gitRepoUid: string): string | null {
-    return this.#groupOf.get(gitRepoUid) ?? null;
+  getGroupUid(gitRepoUid: string): string | null {
+    return this.#groupUids.get(gitRepoUid) ?? null;
   }
 
   /** Removes a GitRepo that was deleted or is no longer in a group. Returns the uids of the changed groups. */
   remove(gitRepoUid: string): readonly string[] {
-    const uid = this.#groupOf.get(gitRepoUid);
+    const uid = this.#groupUids.get(gitRepoUid);
     if (uid === undefined) return [];
-    this.#groupOf.delete(gitRepoUid);
+    this.#groupUids.delete(gitRepoUid);
     const known = this.#groups.get(uid);
     known?.members.delete(gitRepoUid);
     if (known?.members.size === 0) this.#groups.delete(uid);
@@ -61,13 +61,13 @@ export class RepositoryGroups {
   }
 
   /** null if no GitRepo is in the group. */
-  get(uid: string): KnownGroup | null {
+  get(uid: string): GroupWithMembers | null {
     return this.#groups.get(uid) ?? null;
   }
 }
 
 /** Compares verdicts without the GitRepo's record, which changes at every poll. */
-function isSameJudgement(one: readonly JudgedMember[], other: readonly JudgedMember[]): boolean {
+function isSameEvaluation(one: readonly EvaluatedMember[], other: readonly EvaluatedMember[]): boolean {
   if (one.length !== other.length) return false;
   return one.every(({ rule, memory, rollout: { gitRepo: _before, ...before } }, index) => {
     const { gitRepo: _after, ...after } = other[index]?.rollout ?? { gitRepo: null };

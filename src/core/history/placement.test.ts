@@ -2,15 +2,17 @@ import { expect, test } from "vitest";
 import { sampleRule } from "../../../test/support/samples/rollout.ts";
 import { ShopStory } from "../../../test/support/samples/shop-story.ts";
 import { storeMessage } from "../delivery/storage/stored-message.ts";
-import { historyAfter } from "./history-after.ts";
-import type { KeptHistory } from "./kept-history.ts";
+import { updateHistory } from "./update-history.ts";
+import type { StoredHistory } from "./stored-history.ts";
 
 const rule = sampleRule("history");
 const begin = () => new ShopStory({ spec: { destinations: [{ name: "history", history: {} }] } });
 
 function historyOf({ delivered }: ShopStory) {
-  return delivered.reduce<KeptHistory | null>((kept, message) => historyAfter(kept, { message, rule, writer: "" }) ?? kept, null)
-    ?.history;
+  return delivered.reduce<StoredHistory | null>(
+    (kept, message) => updateHistory(kept, { message, rule, writer: "" }) ?? kept,
+    null,
+  )?.history;
 }
 
 test("a label is written without a commit, once, and so is its removal", () => {

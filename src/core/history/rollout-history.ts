@@ -1,17 +1,17 @@
 import type { StageLabels } from "../app/labels.ts";
 import type { AppName } from "../fleet/record.ts";
 import type { Version } from "../fleet/version.ts";
-import type { BundleNames, Content, Edit } from "../message/history/bundles-report.ts";
-import type { GateTime } from "../message/history/for-history.ts";
-import type { PlacedCluster } from "../message/history/placement.ts";
-import type { Changes } from "../verdict/bundles/bundle-changes.ts";
+import type { BundleNames, DesiredContent, LandingEdit } from "../message/history/bundles-report.ts";
+import type { GateTime } from "../message/history/history-data.ts";
+import type { HistoryCluster } from "../message/history/placement.ts";
+import type { RolloutChanges } from "../verdict/bundles/bundle-changes.ts";
 import type { CauseFields } from "../message/sentences/cause-first.ts";
 import type { UnconfirmedReason } from "../pull-requests/unconfirmed.ts";
 
-export type { GateTime, PlacedCluster, StageLabels, Version };
+export type { GateTime, HistoryCluster, StageLabels, Version };
 
 /** What is known of one GitRepo on one target. Times are milliseconds since 1970. All texts and URLs are untrusted. */
-export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> {
+export interface RolloutHistory extends Pick<DesiredContent, "stamp" | "hasOwnValues"> {
   readonly namespace: string;
   /**
    * The name of the GitRepo, not that of the Kubernetes object. A HelmOp is `helmop/NAME`: its `repo` is the chart, its `branch`
@@ -32,7 +32,7 @@ export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> 
   /** What the GitRepo is called, taken as one app. Absent if an earlier version wrote the history: readers then guess. */
   readonly app?: AppName | undefined;
   /** The first 2,000 of the target's clusters. Absent if an earlier version wrote the history. */
-  readonly clusters?: readonly PlacedCluster[] | undefined;
+  readonly clusters?: readonly HistoryCluster[] | undefined;
   /** Only for readers: NAMESPACE/NAME of the Lease of the writing process. Absent if an earlier version wrote the history. */
   readonly lease?: string | undefined;
   /** The folders that the GitRepo reads; absent for the whole repository. GitRepos of the same folders can be stages of one app. */
@@ -48,7 +48,7 @@ export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> 
   /** The target's settle time, if it is longer than the default. */
   readonly settleMs?: number | undefined;
   /** Set while Fleet cannot apply commits. */
-  readonly blocked?: Blocked | undefined;
+  readonly blocked?: ApplyBlock | undefined;
   /** Absent if the target has no gate. */
   readonly gate?: GateTime | undefined;
   /** When the GitRepo was deleted, or the target lost its last cluster. `current.state` is then "removed". */
@@ -57,23 +57,23 @@ export interface RolloutHistory extends Pick<Content, "stamp" | "hasOwnValues"> 
    * Newest first. A commit that changed nothing has no rollout. A commit that returns, or gets other content, has a second one.
    */
   readonly rollouts: readonly PastRollout[];
-  /** The GitRepo's only bundle. If `whole` is set, the bundle that this history is about. */
+  /** The GitRepo's only bundle. If `parent` is set, the bundle that this history is about. */
   readonly bundle?: BundleNames | undefined;
   /** Set if the GitRepo has several bundles. */
   readonly bundleCount?: number | undefined;
   /** Each of several bundles has a history of its own. Absent if they are too many. */
   readonly bundles?: readonly BundleHistory[] | undefined;
   /** Only for readers, in the history of one bundle among several: the history of the bundle's GitRepo. */
-  readonly whole?: RolloutHistory | undefined;
+  readonly parent?: RolloutHistory | undefined;
   /** Set by a reader who shows the history that all clusters shared before each stage had its own. Never stored. */
-  readonly isFormer?: true | undefined;
+  readonly isRetired?: true | undefined;
   /** Only for one bundle among several: one line on a problem that is no failure yet. */
   readonly unreadyCause?: string | undefined;
   /** Only for one bundle among several. See `TargetBundle.isSkipped`. */
   readonly isSkipped?: true | undefined;
 }
 
-export interface Blocked {
+export interface ApplyBlock {
   readonly sinceMs: number;
   /** Fleet's error, in one line. */
   readonly cause: string;
@@ -112,7 +112,7 @@ export const currentStates = ["deploying", "waiting", "deployed", "failed", "deg
 export type CurrentState = (typeof currentStates)[number];
 
 /** What a team recognises a commit by, on one target. A history that an earlier version wrote has neither field. */
-export interface Recognised {
+export interface CommitDescription {
   /**
    * The pin first, then charts, then images. A name comes twice if bundles or clusters differ. The list has only what is certain,
    * and at most the first few, so a name that is missing proves nothing. Absent if no version is known.
@@ -134,13 +134,13 @@ export interface LastChange extends PastPush {
 export interface StoredCause {
   /** One line on what fails, or what a rollout waits for; "" if nothing does. */
   readonly cause: string;
-  /** Absent if an earlier version wrote the line. Read both with `causePartsOf`. */
+  /** Absent if an earlier version wrote the line. Read both with `splitCause`. */
   readonly causeFields?: CauseFields | undefined;
 }
 
 export const noCause: StoredCause = { cause: "", causeFields: undefined };
 
-export interface CurrentCommit extends Recognised, StoredCause, Pick<Content, "groups"> {
+export interface CurrentCommit extends CommitDescription, StoredCause, Pick<DesiredContent, "groups"> {
   readonly commit: string;
   /** The first line of the commit's message. In a monorepo it may be about another app: people are shown `lastChange`. */
   readonly title: string;
@@ -151,7 +151,7 @@ export interface CurrentCommit extends Recognised, StoredCause, Pick<Content, "g
   readonly clusters: { readonly total: number; readonly ready: number; readonly failed: number; readonly offline: number };
 }
 
-export interface RunningCommit extends Recognised, Pick<Content, "groups"> {
+export interface RunningCommit extends CommitDescription, Pick<DesiredContent, "groups"> {
   readonly commit: string;
   readonly title: string;
   /** When the commit's content began to run on every cluster. A commit that changes nothing keeps this time. */
@@ -167,10 +167,10 @@ export interface RunningCommit extends Recognised, Pick<Content, "groups"> {
  * - recovered: it failed or degraded, and then ran without another change.
  * - rolledBack: Fleet went back to an older commit. `deployedMs` and `failure` say what had happened before.
  */
-export const outcomes = ["deploying", "deployed", "failed", "replaced", "degraded", "recovered", "rolledBack"] as const;
-export type RolloutOutcome = (typeof outcomes)[number];
+export const rolloutOutcomes = ["deploying", "deployed", "failed", "replaced", "degraded", "recovered", "rolledBack"] as const;
+export type RolloutOutcome = (typeof rolloutOutcomes)[number];
 
-export interface PastRollout extends Recognised {
+export interface PastRollout extends CommitDescription {
   readonly commit: string;
   /** The first line of the commit's message, and its author. Each is "" if the git host could not be asked. */
   readonly title: string;
@@ -198,7 +198,7 @@ export interface PastRollout extends Recognised {
   /** Set if the rollout failed only because of trouble that began before it. */
   readonly isHeldUp?: true | undefined;
   /** The landings whose lines the rollout changed or restored, without taking the landings away. */
-  readonly edits?: readonly Edit[] | undefined;
+  readonly edits?: readonly LandingEdit[] | undefined;
   /** The rollout's last failure. It stays after a recovery. */
   readonly failure?: PastFailure | undefined;
   /**
@@ -207,11 +207,11 @@ export interface PastRollout extends Recognised {
    */
   readonly pullRequests: readonly PastPullRequest[];
   /** The pull requests that no longer run once this rollout is deployed. */
-  readonly takenAway: readonly TakenAway[];
+  readonly takenAway: readonly RemovedPullRequest[];
   /** Like `pullRequests`, for commits without a pull request, oldest first. Absent if an earlier version wrote the rollout. */
   readonly pushes?: readonly PastPush[] | undefined;
   /** The pushes that no longer run once this rollout is deployed. Absent if there are none. */
-  readonly pushesTakenAway?: readonly (PastPush & Pick<TakenAway, "by" | "reason">)[] | undefined;
+  readonly pushesTakenAway?: readonly (PastPush & Pick<RemovedPullRequest, "by" | "reason">)[] | undefined;
   /**
    * Set if the four lists above may be incomplete: the git host could not be asked, or there were too many landings. The rollout
    * may then have taken away older pull requests without listing them.
@@ -220,7 +220,7 @@ export interface PastRollout extends Recognised {
   /** Set beside `mayLackPullRequests` while the git host is still being asked. Its answer completes the lists. */
   readonly pullRequestsPending?: true | undefined;
   /** What happened to the bundles. Absent if Fleet's objects did not show that. */
-  readonly changes?: Changes | undefined;
+  readonly changes?: RolloutChanges | undefined;
 }
 
 export interface PastFailure extends StoredCause {
@@ -253,7 +253,7 @@ export interface PastPush {
   readonly url: string;
 }
 
-export interface TakenAway extends PastPullRequest {
+export interface RemovedPullRequest extends PastPullRequest {
   /**
    * rewrite: a force-push, or a switch to another branch or tag · overwrite: it failed, and a later change replaced its lines ·
    * doubt: it is not confirmed.

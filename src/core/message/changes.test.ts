@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { BundleFacts, TargetBundle } from "../verdict/rollout.ts";
-import { changesSince } from "./changes.ts";
+import { computeChangesSince } from "./changes.ts";
 
 const facts = (name: string, more: Partial<BundleFacts> = {}): BundleFacts => ({ name, revision: "1", ...more });
 const byName = (bundles: readonly BundleFacts[], more: Partial<TargetBundle> = {}) =>
@@ -10,7 +10,7 @@ test("each list has the first ten names, and its count has all", () => {
   const many = (prefix: string, revision: string) =>
     Array.from({ length: 12 }, (_, index) => facts(`${prefix}${21 - index}`, { revision }));
   const baseline = { bundles: [...many("c", "1"), ...many("r", "1")], touched: many("c", "1").map((it) => it.name) };
-  const changes = changesSince(baseline, byName([...many("a", "1"), ...many("c", "2")]));
+  const changes = computeChangesSince(baseline, byName([...many("a", "1"), ...many("c", "2")]));
   expect(changes).toMatchObject({ addedCount: 12, changedCount: 12, removedCount: 12 });
   const ends = [changes.added, changes.changed, changes.removed].map((it) => [it.length, it[0]?.name, it.at(-1)?.name]);
   expect(ends).toEqual([
@@ -22,9 +22,9 @@ test("each list has the first ten names, and its count has all", () => {
 
 test("a Bundle that is as it was is neither changed nor removed, whatever its clusters do", () => {
   const baseline = { bundles: [facts("web")], touched: ["web"] };
-  expect(changesSince(baseline, byName([facts("web")])).changedCount).toBe(0);
-  expect(changesSince(baseline, byName([facts("web")], { isOnTarget: false })).removedCount).toBe(0);
-  expect(changesSince(baseline, byName([facts("web", { revision: "2" })], { isOnTarget: false })).removedCount).toBe(1);
+  expect(computeChangesSince(baseline, byName([facts("web")])).changedCount).toBe(0);
+  expect(computeChangesSince(baseline, byName([facts("web")], { isOnTarget: false })).removedCount).toBe(0);
+  expect(computeChangesSince(baseline, byName([facts("web", { revision: "2" })], { isOnTarget: false })).removedCount).toBe(1);
 });
 
 test("of many source labels, the changed one is named first, and a version is one short line", () => {
@@ -34,7 +34,7 @@ test("of many source labels, the changed one is named first, and a version is on
     chartVersion: `2\n${"0".repeat(99)}`,
     sourceLabels: { ...sourceLabels, "source.signalman.dev/d": "2" },
   };
-  const { changed } = changesSince(
+  const { changed } = computeChangesSince(
     { bundles: [facts("web", { sourceLabels })], touched: ["web"] },
     byName([facts("web", after)]),
   );

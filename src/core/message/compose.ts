@@ -1,10 +1,10 @@
-import { appOfGitRepo } from "../app/name.ts";
+import { getGitRepoApp } from "../app/name.ts";
 import type { CommitText, PullRequest } from "../git/relation.ts";
 import { limits } from "../limits.ts";
 import type { EventType } from "../notification/rule.ts";
 import type { Rollout } from "../verdict/rollout.ts";
-import { cut } from "../text/cut.ts";
-import { oneLine } from "../text/one-line.ts";
+import { truncate } from "../text/truncate.ts";
+import { toOneLine } from "../text/one-line.ts";
 import { shortenError } from "./errors/error-text.ts";
 import type { CommitResult, Message, MessageGitRepo, MessageRollout } from "./message.ts";
 
@@ -28,7 +28,7 @@ export interface MessageContent {
 }
 
 /** A message has no space for long lists. It keeps the first three entries, and counts cover the rest. */
-const reasonsInMessage = 3;
+const reasonsMax = 3;
 export const messageTextMax = 400;
 const titleMax = 100;
 
@@ -36,58 +36,58 @@ const titleMax = 100;
  * Builds the complete message for a rollout. Texts are cut, because the queue that stores it is bounded in
  * bytes. `id` and `sequence` are set when the message is first in its queue.
  */
-export function compose(rollout: Rollout, content: MessageContent, now: number): Message {
-  const isBack = content.event === "GitRepoRolledBack";
+export function composeRolloutMessage(rollout: Rollout, content: MessageContent, now: number): Message {
+  const isRollback = content.event === "GitRepoRolledBack";
   return {
     id: "",
     sequence: 0,
     event: content.event,
     epoch: content.epoch,
-    commit: isBack ? content.rolledBackFrom : rollout.key.commit,
+    commit: isRollback ? content.rolledBackFrom : rollout.key.commit,
     previousCommit: content.previousCommit,
     relation: content.relation,
-    rolledBackTo: isBack ? rollout.key.commit : "",
-    rolledBackFrom: isBack ? "" : content.rolledBackFrom,
+    rolledBackTo: isRollback ? rollout.key.commit : "",
+    rolledBackFrom: isRollback ? "" : content.rolledBackFrom,
     createdMs: now,
-    gitRepo: reportedGitRepo(rollout.gitRepo),
+    gitRepo: toMessageGitRepo(rollout.gitRepo),
     target: rollout.target,
-    rollout: reportedRollout(rollout, content),
-    pullRequests: content.pullRequests.slice(0, limits.pullRequestsMax).map(reportedPullRequest),
+    rollout: toMessageRollout(rollout, content),
+    pullRequests: content.pullRequests.slice(0, limits.pullRequestsMax).map(toMessagePullRequest),
     commitResults: content.commitResults,
-    ...(content.commitText && { commitText: reportedText(content.commitText) }),
+    ...(content.commitText && { commitText: toMessageCommitText(content.commitText) }),
     ...(content.mayHaveOutcome && content.event === "GitRepoDeploying" ? { mayHaveOutcome: true } : {}),
     ...(content.isRestated ? { isRestated: true } : {}),
   };
 }
 
-export function reportedText({ author, firstLine }: CommitText): CommitText {
-  return { author: cut(oneLine(author), titleMax), firstLine: cut(oneLine(firstLine), titleMax) };
+export function toMessageCommitText({ author, firstLine }: CommitText): CommitText {
+  return { author: truncate(toOneLine(author), titleMax), firstLine: truncate(toOneLine(firstLine), titleMax) };
 }
 
 /** The GitRepo as a message stores it. Most GitRepos have no labels and annotations, so empty maps are left out. */
-export function reportedGitRepo(gitRepo: MessageGitRepo): MessageGitRepo {
+export function toMessageGitRepo(gitRepo: MessageGitRepo): MessageGitRepo {
   const { labels = {}, annotations = {} } = gitRepo;
   const hasSome = (texts: object) => Object.keys(texts).length > 0;
   return {
     uid: gitRepo.uid,
     namespace: gitRepo.namespace,
     name: gitRepo.name,
-    repo: cut(gitRepo.repo, messageTextMax),
-    branch: cut(gitRepo.branch, messageTextMax),
-    revision: cut(gitRepo.revision, messageTextMax),
+    repo: truncate(gitRepo.repo, messageTextMax),
+    branch: truncate(gitRepo.branch, messageTextMax),
+    revision: truncate(gitRepo.revision, messageTextMax),
     ...(hasSome(labels) && { labels }),
     ...(hasSome(annotations) && { annotations }),
-    app: appOfGitRepo(gitRepo),
+    app: getGitRepoApp(gitRepo),
   };
 }
 
-export function reportedPullRequest({ isCopy: _isCopy, ...pullRequest }: PullRequest): PullRequest {
-  return { ...pullRequest, title: cut(pullRequest.title, titleMax) };
+export function toMessagePullRequest({ isCopy: _isCopy, ...pullRequest }: PullRequest): PullRequest {
+  return { ...pullRequest, title: truncate(pullRequest.title, titleMax) };
 }
 
-export function reportedRollout(rollout: Rollout, { event, isOnlySlow = false }: Partial<MessageContent> = {}): MessageRollout {
+export function toMessageRollout(rollout: Rollout, { event, isOnlySlow = false }: Partial<MessageContent> = {}): MessageRollout {
   const { clusters, failure, gitRepos, workloadUrl, causeId } = rollout;
-  const names = (list: readonly string[]) => list.slice(0, limits.namesInDescriptionMax);
+  const firstNames = (list: readonly string[]) => list.slice(0, limits.namesInDescriptionMax);
   return {
     key: rollout.key,
     phase: rollout.phase,
@@ -96,10 +96,10 @@ export function reportedRollout(rollout: Rollout, { event, isOnlySlow = false }:
     changed: rollout.changed,
     clusters: {
       ...clusters,
-      offlineNames: names(clusters.offlineNames),
-      pausedNames: names(clusters.pausedNames),
-      failedNames: names(clusters.failedNames),
-      updatingNames: names(clusters.updatingNames),
+      offlineNames: firstNames(clusters.offlineNames),
+      pausedNames: firstNames(clusters.pausedNames),
+      failedNames: firstNames(clusters.failedNames),
+      updatingNames: firstNames(clusters.updatingNames),
     },
     bundles: rollout.bundles,
     startedMs: rollout.startedMs,
@@ -112,14 +112,14 @@ export function reportedRollout(rollout: Rollout, { event, isOnlySlow = false }:
     },
     ...(workloadUrl !== undefined && { workloadUrl }),
     ...(causeId !== undefined && { causeId }),
-    waitingFor: rollout.waitingFor.slice(0, reasonsInMessage).map(({ checkinMs, ...reason }) => ({
+    waitingFor: rollout.waitingFor.slice(0, reasonsMax).map(({ checkinMs, ...reason }) => ({
       ...reason,
       message: shortenError(reason.message, messageTextMax / 2),
       // Agents check in only every 15 minutes, so the time of the last check-in can explain only a long wait.
       ...(event === "GitRepoWaiting" && !isOnlySlow && checkinMs !== undefined && { checkinMs }),
     })),
     ...(gitRepos !== undefined && {
-      gitRepos: { ...gitRepos, failedNames: names(gitRepos.failedNames), waitingNames: names(gitRepos.waitingNames) },
+      gitRepos: { ...gitRepos, failedNames: firstNames(gitRepos.failedNames), waitingNames: firstNames(gitRepos.waitingNames) },
     }),
   };
 }

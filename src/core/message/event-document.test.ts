@@ -1,16 +1,16 @@
 import { describe, expect, test } from "vitest";
 import { eventTypes } from "../notification/rule.ts";
 import { eventDataSchema, templateContextSchema } from "../event-schema/event-data.ts";
-import { eventBody, eventDocument, sentDocument, templateContext, reportedRelation } from "./event-document.ts";
-import { sampleMessage } from "./sample-message.ts";
+import { serializeEvent, buildFilterData, buildEventData, buildTemplateContext, toEventRelation } from "./event-document.ts";
+import { createSampleMessage } from "./sample-message.ts";
 import { renderTemplate } from "../template/evaluate.ts";
 import { compileTemplate } from "../template/parse-template.ts";
 
 describe("the documented object", () => {
   test.each(eventTypes)("%s is what its schema says, and nothing else", (event) => {
-    const message = sampleMessage(event);
-    expect(eventDataSchema.parse(sentDocument(message))).toEqual(sentDocument(message));
-    expect(templateContextSchema.parse(templateContext(message, "s"))).toEqual(templateContext(message, "s"));
+    const message = createSampleMessage(event);
+    expect(eventDataSchema.parse(buildEventData(message))).toEqual(buildEventData(message));
+    expect(templateContextSchema.parse(buildTemplateContext(message, "s"))).toEqual(buildTemplateContext(message, "s"));
   });
 
   test("every field has a description", () => {
@@ -31,33 +31,33 @@ describe("the documented object", () => {
   });
 
   test("the relation to the previous commit uses the documented values", () => {
-    const reported = (relation: Parameters<typeof reportedRelation>[0]["relation"]) =>
-      reportedRelation({ relation, event: "GitRepoReady" });
+    const reported = (relation: Parameters<typeof toEventRelation>[0]["relation"]) =>
+      toEventRelation({ relation, event: "GitRepoReady" });
     expect(
       ["first", "same", "ahead", "behind", "diverged", "unknownEver", "unknownYet"].map((it) => reported(it as "same")),
     ).toEqual(["first", "same", "ahead", "rolledBack", "diverged", "unknown", "unknown"]);
-    expect(reportedRelation({ relation: "same", event: "GitRepoRolledBack" })).toBe("rolledBack");
+    expect(toEventRelation({ relation: "same", event: "GitRepoRolledBack" })).toBe("rolledBack");
   });
 });
 
 describe("the body of format: event", () => {
   test("has type, timestamp, stream, sequence and data, and is the same whenever it is made", () => {
-    const message = sampleMessage("GitRepoReady");
-    const body = eventBody(message, "a/b");
-    expect(body).toBe(eventBody(message, "a/b"));
+    const message = createSampleMessage("GitRepoReady");
+    const body = serializeEvent(message, "a/b");
+    expect(body).toBe(serializeEvent(message, "a/b"));
     expect(JSON.parse(body)).toEqual({
       type: "GitRepoReady",
       timestamp: "2026-11-23T12:01:00.000Z",
       stream: "a/b",
       sequence: 1_795_435_207,
-      data: sentDocument(message),
+      data: buildEventData(message),
     });
   });
 });
 
 describe("a GitRepo's labels and annotations", () => {
-  const { gitRepo } = sampleMessage("GitRepoReady");
-  const message = sampleMessage("GitRepoReady", {
+  const { gitRepo } = createSampleMessage("GitRepoReady");
+  const message = createSampleMessage("GitRepoReady", {
     gitRepo: { ...gitRepo, labels: { team: "shop" }, annotations: { channel: "#shop" } },
   });
 
@@ -65,14 +65,14 @@ describe("a GitRepo's labels and annotations", () => {
     const template = compileTemplate(
       "{{gitRepo.labels.team}} {{gitRepo.annotations.channel}} [{{gitRepo.labels.[example.com/none]}}]",
     );
-    expect(renderTemplate(template, { context: templateContext(message, "s"), escaping: "text" })).toBe("shop #shop []");
-    expect(eventBody(message, "s")).toContain('"labels":{"team":"shop"}');
-    expect(eventBody(message, "s")).not.toContain("#shop");
+    expect(renderTemplate(template, { context: buildTemplateContext(message, "s"), escaping: "text" })).toBe("shop #shop []");
+    expect(serializeEvent(message, "s")).toContain('"labels":{"team":"shop"}');
+    expect(serializeEvent(message, "s")).not.toContain("#shop");
   });
 
   test("a message that an earlier version stored has none", () => {
     const { labels: _, ...stored } = gitRepo;
-    const { gitRepo: seen } = eventDocument(sampleMessage("GitRepoReady", { gitRepo: stored }));
+    const { gitRepo: seen } = buildFilterData(createSampleMessage("GitRepoReady", { gitRepo: stored }));
     expect({ ...seen.labels, ...seen.annotations }).toEqual({});
   });
 });

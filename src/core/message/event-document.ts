@@ -1,41 +1,41 @@
-import { parseRepository, projectOf } from "../git/parse-repository.ts";
-import type { BundleChange, Changes } from "../verdict/bundles/bundle-changes.ts";
-import { openRecord } from "../template/open-record.ts";
-import type { EventData, SeenData, TemplateContext } from "../event-schema/event-data.ts";
+import { parseRepository, getRepositoryProject } from "../git/parse-repository.ts";
+import type { BundleChange, RolloutChanges } from "../verdict/bundles/bundle-changes.ts";
+import { createOpenRecord } from "../template/open-record.ts";
+import type { EventData, FilterData, TemplateContext } from "../event-schema/event-data.ts";
 import { renderField } from "../template/render-field.ts";
-import { alertKeyOf, appData } from "./app-news.ts";
-import { briefOf } from "./chat/brief.ts";
+import { buildAlertKey, buildAppData } from "./app-update.ts";
+import { buildBrief } from "./chat/brief.ts";
 import type { Message, MessageGitRepo, MessageRollout } from "./message.ts";
 import type { WebhookConfig } from "../destination/kinds/webhook-config.ts";
-import { groupIn, mentionsIn } from "./chat/mentions.ts";
-import { streamName } from "./stream-name.ts";
-import { summary } from "./sentences/summary.ts";
-import { commitUrls } from "./links/commit-urls.ts";
-import { stageData, stageDataOf } from "./stage-data.ts";
-import { appLink } from "./links/board-link.ts";
-import { noCauseCommit, unnamedStage } from "../verdict/blanks.ts";
+import { getMentionGroup, listMentions } from "./chat/mentions.ts";
+import { formatStreamName } from "./stream-name.ts";
+import { formatMessageSummary } from "./sentences/summary.ts";
+import { buildCommitUrls } from "./links/commit-urls.ts";
+import { buildStageFields, getMessageStageFields } from "./stage-data.ts";
+import { buildAppLink } from "./links/board-link.ts";
+import { noCauseCommit, unnamedStage } from "../verdict/empty-values.ts";
 
-/** The data that templates and CEL read (core/event-schema/event-data.ts): `sentDocument` plus the GitRepo's annotations. */
-export function eventDocument(message: Message, installation = message.installation ?? ""): SeenData {
-  const sent = sentDocument(message);
+/** The data that templates and CEL read (core/event-schema/event-data.ts): `buildEventData` plus the GitRepo's annotations. */
+export function buildFilterData(message: Message, installation = message.installation ?? ""): FilterData {
+  const sent = buildEventData(message);
   const { repo, annotations = {} } = message.gitRepo;
-  const project = projectOf(parseRepository(repo));
+  const project = getRepositoryProject(parseRepository(repo));
   const pullRequestsPending = message.pullRequestsPending === true;
   return {
     ...sent,
-    ...appData(message.appNews),
-    ...(message.event.startsWith("Cluster") && { alertKey: clusterAlertKey(message) }),
-    harm: message.appNews?.harm ?? "",
-    ...stageDataOf(message),
+    ...buildAppData(message.appUpdate),
+    ...(message.event.startsWith("Cluster") && { alertKey: getClusterAlertKey(message) }),
+    harm: message.appUpdate?.harm ?? "",
+    ...getMessageStageFields(message),
     installation,
     pullRequestsPending,
-    gitRepo: { ...sent.gitRepo, project, annotations: openRecord(annotations) },
+    gitRepo: { ...sent.gitRepo, project, annotations: createOpenRecord(annotations) },
   };
 }
 
-function clusterAlertKey({ sharedNews, cluster }: Message): string {
-  const place = { gitRepoNamespace: cluster?.namespace ?? "", gitRepoName: "", target: "" };
-  return sharedNews?.alertKey ?? alertKeyOf(place, `cluster/${cluster?.name}`);
+function getClusterAlertKey({ sharedUpdate, cluster }: Message): string {
+  const scope = { gitRepoNamespace: cluster?.namespace ?? "", gitRepoName: "", target: "" };
+  return sharedUpdate?.alertKey ?? buildAlertKey(scope, `cluster/${cluster?.name}`);
 }
 
 /**
@@ -43,29 +43,29 @@ function clusterAlertKey({ sharedNews, cluster }: Message): string {
  * apply to the event are null. Annotations are left out, because they may hold data that is not for every receiver. An annotation
  * is sent only if a template names it.
  */
-export function sentDocument(message: Message): EventData {
+export function buildEventData(message: Message): EventData {
   const { gitRepo, rollout, installation = "" } = message;
   // A message without `app` was stored by an earlier version, which sent no `stage`. A retry must have the same body.
-  const { stage, ...ofStages } = gitRepo.app === undefined ? stageData([]) : stageDataOf(message);
+  const { stage, ...stageFields } = gitRepo.app === undefined ? buildStageFields([]) : getMessageStageFields(message);
   return {
     type: message.event,
     ...(installation !== "" && { installation }),
-    summary: summary(message),
-    gitRepo: sentGitRepo(gitRepo),
+    summary: formatMessageSummary(message),
+    gitRepo: toEventGitRepo(gitRepo),
     commit: message.commit,
     commitAuthor: message.commitText?.author ?? "",
     commitMessage: message.commitText?.firstLine ?? "",
-    ...commitUrls(message),
+    ...buildCommitUrls(message),
     previousCommit: message.previousCommit,
     lastDeployedCommit: message.lastDeployedCommit ?? "",
-    relation: reportedRelation(message),
+    relation: toEventRelation(message),
     rolledBackTo: message.rolledBackTo,
     rolledBackFrom: message.rolledBackFrom,
     endsFailure: message.endsFailure === true,
-    rollout: sentRollout(rollout),
+    rollout: toEventRollout(rollout),
     target: { name: message.target },
     ...(stage !== unnamedStage && { stage }),
-    ...(message.stages && ofStages),
+    ...(message.stages && stageFields),
     cluster: message.cluster === undefined ? null : { namespace: message.cluster.namespace, name: message.cluster.name },
     bundle: message.bundle === undefined ? null : { namespace: message.bundle.namespace, name: message.bundle.name },
     pullRequests: message.pullRequests.map((it) => ({
@@ -77,19 +77,19 @@ export function sentDocument(message: Message): EventData {
       author: it.author ?? "",
     })),
     ...(message.pullRequestsPending && { pullRequestsPending: true }),
-    ...(message.appNews && appData(message.appNews)),
-    ...(message.appNews?.harm && { harm: message.appNews.harm }),
+    ...(message.appUpdate && buildAppData(message.appUpdate)),
+    ...(message.appUpdate?.harm && { harm: message.appUpdate.harm }),
   };
 }
 
-function sentRollout(rollout: MessageRollout): EventData["rollout"] {
+function toEventRollout(rollout: MessageRollout): EventData["rollout"] {
   const { clusters, failure } = rollout;
   return {
     phase: rollout.phase,
     applied: rollout.applied,
     changed: rollout.changed,
-    changes: rollout.changes === undefined ? null : sentChanges(rollout.changes),
-    startedTime: isoTime(rollout.startedMs),
+    changes: rollout.changes === undefined ? null : toEventChanges(rollout.changes),
+    startedTime: toIsoTime(rollout.startedMs),
     generation: rollout.key.generation,
     forceSyncGeneration: rollout.key.forceSyncGeneration,
     bundles: rollout.bundles,
@@ -110,28 +110,28 @@ function sentRollout(rollout: MessageRollout): EventData["rollout"] {
       bundle: it.bundle,
       cluster: it.cluster,
       message: it.message,
-      sinceTime: isoTime(it.sinceMs),
+      sinceTime: toIsoTime(it.sinceMs),
     })),
     ...(rollout.workloadUrl !== undefined && { workloadUrl: rollout.workloadUrl }),
     failure: failure && {
       kind: failure.kind,
       message: failure.message,
-      standingSinceTime: failure.standingSinceMs === undefined ? "" : isoTime(failure.standingSinceMs),
+      standingSinceTime: failure.standingSinceMs === undefined ? "" : toIsoTime(failure.standingSinceMs),
       causeCommit: failure.causeCommit ?? noCauseCommit,
       clusters: failure.clusters.map((it) => ({ cluster: it.cluster, bundle: it.bundle, message: it.message })),
     },
   };
 }
 
-export function sentChanges({
+export function toEventChanges({
   added,
   changed,
   removed,
   addedCount,
   changedCount,
   removedCount,
-}: Changes): EventData["rollout"]["changes"] {
-  const sent = ({ name, chartVersion, images = [], sources = [], keepsResources }: BundleChange) => ({
+}: RolloutChanges): EventData["rollout"]["changes"] {
+  const toEventBundle = ({ name, chartVersion, images = [], sources = [], keepsResources }: BundleChange) => ({
     name,
     chartVersion: { before: chartVersion?.before ?? "", after: chartVersion?.after ?? "" },
     images: images.map((it) => ({
@@ -144,16 +144,16 @@ export function sentChanges({
     keepsResources: keepsResources === true,
   });
   return {
-    added: added.map(sent),
-    changed: changed.map(sent),
-    removed: removed.map(sent),
+    added: added.map(toEventBundle),
+    changed: changed.map(toEventBundle),
+    removed: removed.map(toEventBundle),
     addedCount,
     changedCount,
     removedCount,
   };
 }
 
-function sentGitRepo({ namespace, name, uid, repo, branch, revision, labels = {} }: MessageGitRepo): EventData["gitRepo"] {
+function toEventGitRepo({ namespace, name, uid, repo, branch, revision, labels = {} }: MessageGitRepo): EventData["gitRepo"] {
   const repository = parseRepository(repo);
   return {
     namespace,
@@ -164,36 +164,36 @@ function sentGitRepo({ namespace, name, uid, repo, branch, revision, labels = {}
     revision,
     owner: repository?.owner ?? "",
     repository: repository?.name ?? "",
-    labels: openRecord(labels),
+    labels: createOpenRecord(labels),
   };
 }
 
 /** The body of `format: event`. A pure function of the message: a retry sends the same bytes. */
-export function eventBody(message: Message, stream: string): string {
+export function serializeEvent(message: Message, stream: string): string {
   return JSON.stringify({
     type: message.event,
-    timestamp: isoTime(message.createdMs),
-    stream: streamName(message, stream),
+    timestamp: toIsoTime(message.createdMs),
+    stream: formatStreamName(message, stream),
     sequence: message.sequence,
-    data: sentDocument(message),
+    data: buildEventData(message),
   });
 }
 
 /** The data that a template reads: the documented object, plus the envelope fields of `format: event`. */
-export function templateContext(
+export function buildTemplateContext(
   message: Message,
   stream: string,
   config: Pick<WebhookConfig, "mentions" | "mentionGroup" | "channel"> = {},
 ): TemplateContext {
   const context = {
-    ...eventDocument(message),
-    timestamp: isoTime(message.createdMs),
-    stream: streamName(message, stream),
+    ...buildFilterData(message),
+    timestamp: toIsoTime(message.createdMs),
+    stream: formatStreamName(message, stream),
     sequence: message.sequence,
-    brief: briefOf(message),
-    boardUrl: appLink(message),
-    mentions: mentionsIn(message, config.mentions),
-    mentionGroup: groupIn(message, config.mentionGroup),
+    brief: buildBrief(message),
+    boardUrl: buildAppLink(message),
+    mentions: listMentions(message, config.mentions),
+    mentionGroup: getMentionGroup(message, config.mentionGroup),
     channel: "",
   };
   if (config.channel === undefined) return context;
@@ -201,11 +201,11 @@ export function templateContext(
 }
 
 /** The commit's relation to `previousCommit`, as one of the values documented for receivers. */
-export function reportedRelation({ relation, event }: Pick<Message, "relation" | "event">): EventData["relation"] {
+export function toEventRelation({ relation, event }: Pick<Message, "relation" | "event">): EventData["relation"] {
   if (event === "GitRepoRolledBack" || relation === "behind") return "rolledBack";
   return relation === "unknownEver" || relation === "unknownYet" ? "unknown" : relation;
 }
 
-export function isoTime(ms: number): string {
+export function toIsoTime(ms: number): string {
   return new Date(ms).toISOString();
 }

@@ -1,9 +1,9 @@
-import type { AppIdentity } from "../app/apps-on.ts";
+import type { AppIdentity } from "../app/app-resolver.ts";
 import type { EventType } from "../notification/rule.ts";
-import type { Changes } from "../verdict/bundles/bundle-changes.ts";
+import type { RolloutChanges } from "../verdict/bundles/bundle-changes.ts";
 import type { ClusterCounts } from "../verdict/rollout.ts";
 import { type AppEvent, isAppEvent } from "../event-schema/event-types.ts";
-import { type AppNews, alertKeyOf } from "./app-news.ts";
+import { type AppUpdate, buildAlertKey } from "./app-update.ts";
 import type { Message, MessageRollout } from "./message.ts";
 
 const commit = "4f2a91c0d6b8e3f75a1c9d2e4b6f8a0c1e3d5b7f";
@@ -23,7 +23,7 @@ const allReady: ClusterCounts = {
   updatingNames: [],
 };
 
-const failureOf = (bundle: string): NonNullable<MessageRollout["failure"]> => ({
+const createSampleFailure = (bundle: string): NonNullable<MessageRollout["failure"]> => ({
   kind: "cluster",
   message: 'cannot patch "web" with kind Deployment: Deployment.apps "web" is invalid: spec.selector: field is immutable',
   clusters: ["c1", "c7"].map((cluster) => ({
@@ -33,7 +33,7 @@ const failureOf = (bundle: string): NonNullable<MessageRollout["failure"]> => ({
   })),
 });
 
-const changesOf = (bundle: string): Changes => ({
+const createSampleChanges = (bundle: string): RolloutChanges => ({
   added: [],
   changed: [
     {
@@ -52,12 +52,12 @@ const changesOf = (bundle: string): Changes => ({
 });
 
 /** The events that follow a rollout once Fleet has applied it, and so know its changes. */
-const withChanges = new Set<EventType>(["GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoDegraded"]);
+const eventsWithChanges = new Set<EventType>(["GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoDegraded"]);
 
 export const sampleApp: AppIdentity = { bundle: "shop-web", name: "web", namespace: "shop", labels: { team: "shop" } };
 
 /** Overrides for the sample. Counts that are left out keep the sample's values. */
-export interface SampleChanges extends Partial<Omit<Message, "rollout">> {
+export interface SampleOverrides extends Partial<Omit<Message, "rollout">> {
   readonly rollout?: Partial<Omit<MessageRollout, "clusters">> & { readonly clusters?: Partial<ClusterCounts> };
 }
 
@@ -65,11 +65,14 @@ export interface SampleChanges extends Partial<Omit<Message, "rollout">> {
  * A sample message of an event type, for a GitRepo on 40 clusters. Used to try templates, in the documents, and by `render` if no
  * GitRepo is named.
  */
-export function sampleMessage(event: EventType, changes: SampleChanges = {}, app = sampleApp): Message {
-  if (isAppEvent(event)) return sampleOfApp(event, changes, app);
-  const { rollout: rolloutChanges = {}, ...messageChanges } = changes;
-  const sampled = { ...sampleRollout(event, app.bundle), ...(withChanges.has(event) && { changes: changesOf(app.bundle) }) };
-  const isOfRollout = withChanges.has(event) || event === "GitRepoDeploying" || event === "GitRepoRolledBack";
+export function createSampleMessage(event: EventType, overrides: SampleOverrides = {}, app = sampleApp): Message {
+  if (isAppEvent(event)) return createSampleAppMessage(event, overrides, app);
+  const { rollout: rolloutOverrides = {}, ...messageOverrides } = overrides;
+  const sampled = {
+    ...createSampleRollout(event, app.bundle),
+    ...(eventsWithChanges.has(event) && { changes: createSampleChanges(app.bundle) }),
+  };
+  const isRolloutEvent = eventsWithChanges.has(event) || event === "GitRepoDeploying" || event === "GitRepoRolledBack";
   return {
     id: "msg_0aZ3kQp7vXn1sYbR2cTdUe4fGhJ",
     sequence: 1_795_435_207,
@@ -77,7 +80,7 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}, app
     epoch: 1,
     commit,
     previousCommit: olderCommit,
-    ...(isOfRollout && { lastDeployedCommit: olderCommit }),
+    ...(isRolloutEvent && { lastDeployedCommit: olderCommit }),
     relation: "ahead",
     rolledBackTo: "",
     rolledBackFrom: "",
@@ -93,7 +96,7 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}, app
       app: { name: "shop" },
     },
     target: "",
-    ...(withChanges.has(event) && {
+    ...(eventsWithChanges.has(event) && {
       apps: { commit, listed: [{ name: app.name, bundle: app.bundle, before: "2.4.0", version: "2.4.1" }] },
     }),
     pullRequests: [
@@ -108,14 +111,14 @@ export function sampleMessage(event: EventType, changes: SampleChanges = {}, app
     ],
     commitText: { author: "Ada Lovelace", firstLine: "Raise the memory limit (#12)" },
     commitResults: [],
-    ...specialFieldsOf(event, app.bundle),
-    ...messageChanges,
-    rollout: { ...sampled, ...rolloutChanges, clusters: { ...sampled.clusters, ...rolloutChanges.clusters } },
+    ...getEventSpecificFields(event, app.bundle),
+    ...messageOverrides,
+    rollout: { ...sampled, ...rolloutOverrides, clusters: { ...sampled.clusters, ...rolloutOverrides.clusters } },
   };
 }
 
 /** The fields in which an event's sample differs from the sample of an ordinary rollout. */
-function specialFieldsOf(event: EventType, bundle: string): Partial<Message> {
+function getEventSpecificFields(event: EventType, bundle: string): Partial<Message> {
   const withoutGit = { pullRequests: [], commitText: { author: "", firstLine: "" } };
   const cluster = { namespace: "fleet-default", name: "c7" };
   if (event === "GitRepoRolledBack") return { previousCommit: commit, relation: "behind", rolledBackTo: olderCommit };
@@ -131,7 +134,7 @@ function specialFieldsOf(event: EventType, bundle: string): Partial<Message> {
 }
 
 /** For each app event, the GitRepo event whose sample serves as the basis. */
-const likeEvents = {
+const baseEvents = {
   AppDeploying: "GitRepoDeploying",
   AppWaiting: "GitRepoWaiting",
   AppDeployed: "GitRepoReady",
@@ -142,7 +145,7 @@ const likeEvents = {
   AppWarning: "GitRepoWaiting",
 } as const satisfies Record<AppEvent, EventType>;
 
-const sampleDetails: Partial<Record<AppEvent, Partial<AppNews>>> = {
+const sampleDetails: Partial<Record<AppEvent, Partial<AppUpdate>>> = {
   AppFailed: { harm: "down" },
   AppRecovered: { harm: "down" },
   AppRemoved: { harm: "down", removal: "uninstalled" },
@@ -152,26 +155,26 @@ const sampleDetails: Partial<Record<AppEvent, Partial<AppNews>>> = {
 const crashMessage = "web crashes: exit code 1, 2 restarts (seen on c1)";
 const crashReason = { code: "NotReady", cluster: "c1", message: crashMessage, sinceMs: startedMs } as const;
 
-function sampleOfApp(event: AppEvent, changes: SampleChanges, app: AppIdentity): Message {
-  const like = sampleMessage(likeEvents[event], changes, app);
-  const { gitRepo, target, rollout } = like;
+function createSampleAppMessage(event: AppEvent, overrides: SampleOverrides, app: AppIdentity): Message {
+  const base = createSampleMessage(baseEvents[event], overrides, app);
+  const { gitRepo, target, rollout } = base;
 
   const { name, bundle, stage } = app;
-  const alertKey = alertKeyOf({ gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name, target }, bundle);
+  const alertKey = buildAlertKey({ gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name, target }, bundle);
   return {
-    ...like,
+    ...base,
     event,
-    apps: { commit, listed: [{ ...like.apps?.listed[0], name, bundle }], ...(stage && { stage }) },
-    appNews: { alertKey, listed: [app], count: 1, pushes: [], ...sampleDetails[event] },
+    apps: { commit, listed: [{ ...base.apps?.listed[0], name, bundle }], ...(stage && { stage }) },
+    appUpdate: { alertKey, listed: [app], count: 1, pushes: [], ...sampleDetails[event] },
     ...((event === "AppRecovered" || event === "AppRemoved") && { endsFailure: true }),
     ...(event === "AppRolledBack" && { commit: olderCommit, previousCommit: commit, rolledBackFrom: commit, relation: "behind" }),
-    ...changes,
+    ...overrides,
     rollout: event === "AppWarning" ? { ...rollout, waitingFor: [{ ...crashReason, bundle }] } : rollout,
   };
 }
 
-function sampleRollout(event: Exclude<EventType, AppEvent>, bundle: string): MessageRollout {
-  const failure = failureOf(bundle);
+function createSampleRollout(event: Exclude<EventType, AppEvent>, bundle: string): MessageRollout {
+  const failure = createSampleFailure(bundle);
   const rollout: MessageRollout = {
     key: { gitRepoUid: "5c6f0f4e-8f6e-4a55-9d6e-0d2f4f0b7c11", commit, generation: 3, forceSyncGeneration: 0 },
     phase: "ready",

@@ -1,17 +1,17 @@
-import { appOfGitRepo } from "../app/name.ts";
-import { stageOf } from "../app/stage.ts";
-import type { SeenData } from "../event-schema/event-data.ts";
+import { getGitRepoApp } from "../app/name.ts";
+import { resolveStage } from "../app/stage.ts";
+import type { FilterData } from "../event-schema/event-data.ts";
 import type { Stage } from "../verdict/stage.ts";
 import type { Message } from "./message.ts";
-import { unnamedStage } from "../verdict/blanks.ts";
+import { unnamedStage } from "../verdict/empty-values.ts";
 
 /** The stages of a message; never empty. Without clusters, only its target and its app can name one. */
-export function stagesIn({ stages = [], target, gitRepo, appNews }: Message): readonly Stage[] {
-  return stages.length > 0 ? stages : [stageOf({ target, named: (appNews?.listed[0] ?? appOfGitRepo(gitRepo)).stage })];
+export function getMessageStages({ stages = [], target, gitRepo, appUpdate }: Message): readonly Stage[] {
+  return stages.length > 0 ? stages : [resolveStage({ target, named: (appUpdate?.listed[0] ?? getGitRepoApp(gitRepo)).stage })];
 }
 
 /** The fields that templates and CEL read of these stages. `stage` is `own` if that is among them, and else the last. */
-export function stageData(stages: readonly Stage[], own = ""): Pick<SeenData, "stage" | "stages" | "production"> {
+export function buildStageFields(stages: readonly Stage[], own = ""): Pick<FilterData, "stage" | "stages" | "production"> {
   const names = stages.map((it) => it.name).filter(Boolean);
   return {
     stage: names.find((it) => it === own) ?? names.at(-1) ?? unnamedStage,
@@ -21,7 +21,7 @@ export function stageData(stages: readonly Stage[], own = ""): Pick<SeenData, "s
 }
 
 /** A commit that Fleet cannot apply blocks every stage, but is the fault of the app's own. */
-export function stageDataOf(message: Message): ReturnType<typeof stageData> {
-  const { harm, listed = [] } = message.appNews ?? {};
-  return stageData(stagesIn(message), harm === "blocked" ? listed[0]?.stage : "");
+export function getMessageStageFields(message: Message): ReturnType<typeof buildStageFields> {
+  const { harm, listed = [] } = message.appUpdate ?? {};
+  return buildStageFields(getMessageStages(message), harm === "blocked" ? listed[0]?.stage : "");
 }

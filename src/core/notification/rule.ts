@@ -1,11 +1,11 @@
 import type { DestinationConfig } from "../destination/kinds.ts";
 import type { LabelSelector } from "../fleet/label-selector.ts";
-import type { Condition } from "./conditions/condition.ts";
+import type { CelCondition } from "./conditions/condition.ts";
 import type { HostAccount } from "../destination/account.ts";
 import type { EventType } from "../event-schema/event-types.ts";
 import type { Timing } from "../verdict/timing.ts";
-import type { JudgingSettings } from "../verdict/scope.ts";
-import type { Pages } from "../destination/pages.ts";
+import type { EvaluationSettings } from "../verdict/scope.ts";
+import type { HostPages } from "../destination/pages.ts";
 
 export { eventTypes, type EventType } from "../event-schema/event-types.ts";
 export type { Timing } from "../verdict/timing.ts";
@@ -24,7 +24,7 @@ export interface NotificationIdentity {
 }
 
 /** A place in a Notification. */
-export interface Origin {
+export interface FieldOrigin {
   readonly notification: NotificationIdentity;
   /** As in the YAML: `spec.destinations[0].webhook.url`. */
   readonly path: readonly (string | number)[];
@@ -39,7 +39,7 @@ export interface ClusterMatch {
   readonly clusterSelector?: LabelSelector | undefined;
 }
 
-export interface Target extends JudgingSettings {
+export interface Target extends EvaluationSettings {
   /** "" for the unnamed target. */
   readonly name: string;
   /** null matches every cluster that no earlier target claims. */
@@ -53,17 +53,17 @@ export interface TargetSet {
   readonly key: string;
   readonly targets: readonly Target[];
   /**
-   * Set if no Notification wrote this set. It was made from the set `written`: the clusters of the unnamed target go to the target
-   * of their stage, if there is one (core/state/staging.ts).
+   * Set if no Notification wrote this set. It was made from the set `configured`: the clusters of the unnamed target go to the
+   * target of their stage, if there is one (core/state/stage-resolver.ts).
    */
-  readonly written?: TargetSet;
+  readonly configured?: TargetSet;
 }
 
 /** One of the Notifications that a rule is made of. */
 export interface RuleLevel {
   readonly notification: NotificationIdentity;
   /** What it writes for the rule's destination in the rule's target; absent if nothing. Of a ClusterNotification, only the name. */
-  readonly written?:
+  readonly configured?:
     | {
         readonly name: string;
         readonly events?: readonly string[] | undefined;
@@ -80,7 +80,7 @@ export interface RuleLevel {
 export interface Rule {
   /**
    * Names the rule's streams and comments. It has the default's name, so that overrides can come and go. For a destination that
-   * an override adds, no object may have this identity: `authorOf` gives the one to show to people.
+   * an override adds, no object may have this identity: `getRuleAuthor` gives the one to show to people.
    */
   readonly notification: NotificationIdentity;
   /** Set if an override applies. The highest level comes first. */
@@ -95,9 +95,9 @@ export interface Rule {
   readonly targets: TargetSet;
   readonly events: ReadonlySet<EventType>;
   /** The condition that an event must meet to be sent; null if there is none. */
-  readonly when: Condition | null;
+  readonly when: CelCondition | null;
   /** Set for a preset: once an app's failure was sent, its end is sent too, whatever `when` says. */
-  readonly alwaysEndsAlerts?: true;
+  readonly alwaysResolvesAlerts?: true;
   /** Set if the events are a preset's, because the destination lists none. */
   readonly hasPresetEvents?: true;
   /** "skip": a commit is not reported for a GitRepo that it does not change. */
@@ -117,18 +117,18 @@ export interface Rule {
   /** Set for the history of a tenant's GitRepo that has a full grant for its repository. */
   readonly isGranted?: true;
   /** Where the name of the rule's marks is written. Absent for a default name. */
-  readonly namedAt?: Origin;
+  readonly namedAt?: FieldOrigin;
   readonly config: DestinationConfig;
   /** For a pager: the fields that made `config` and `events`, with all levels merged. An open alert keeps them (`AlertedReceiver`). */
   readonly pager?: { readonly events?: readonly string[] | undefined; readonly webhook?: object | undefined };
-  /** Set if the rule is no longer in effect, and only resolves what it has opened (core/state/former-rule.ts). */
-  readonly isFormer?: true;
+  /** Set if the rule is no longer in effect, and only resolves what it has opened (core/state/previous-rule.ts). */
+  readonly isPrevious?: true;
   /** Set for a former address whose Secret another address uses now. It gets a request only with the values that it has had. */
   readonly secretsHash?: string | undefined;
   /** The account for requests to the git host; null for Signalman's own account, and for a webhook. */
   readonly account: HostAccount | null;
   /** The web pages of the GitRepo's server. Absent if they are not known, and for a public server. */
-  readonly pages?: Pages;
+  readonly pages?: HostPages;
   /** The board's address. Absent if there is none, or the GitRepo's target has no history. */
   readonly boardUrl?: string;
   /** `SIGNALMAN_NAME`; absent if there is none. */
@@ -136,13 +136,13 @@ export interface Rule {
 }
 
 /** The Notifications that a rule is made of, the highest level first. */
-export function notificationsOf({ notification, levels }: Rule): readonly NotificationIdentity[] {
+export function listRuleNotifications({ notification, levels }: Rule): readonly NotificationIdentity[] {
   return levels?.map((it) => it.notification) ?? [notification];
 }
 
 /** The highest Notification that has the rule's destination. */
-export function authorOf({ notification, levels }: Rule): NotificationIdentity {
-  return levels?.find((it) => it.written !== undefined)?.notification ?? notification;
+export function getRuleAuthor({ notification, levels }: Rule): NotificationIdentity {
+  return levels?.find((it) => it.configured !== undefined)?.notification ?? notification;
 }
 
 /** True if the rule sends nothing about the GitRepo: it is suspended, or the GitRepo's annotation mutes it. */
@@ -172,16 +172,16 @@ export interface Problem {
  * True if the rule gives each commit the outcome of the apps that it changed (`scope: apps`). Any of the three events can bring
  * such an outcome, so the rule must have all of them.
  */
-export function marksByApp({ config, events }: Pick<Rule, "config" | "events">): boolean {
+export function hasAppScope({ config, events }: Pick<Rule, "config" | "events">): boolean {
   return "scope" in config && (["GitRepoDeploying", "GitRepoReady", "GitRepoFailed"] as const).every((it) => events.has(it));
 }
 
 /** A cache, because streams compare their rules by identity. */
-const rulesSendingEvery = new WeakMap<Rule, Rule>();
+const orderEveryCache = new WeakMap<Rule, Rule>();
 
 /** The rule with `order: every`, for streams whose messages may not be withdrawn. */
-export function sendingEvery(rule: Rule): Rule {
-  const known = rulesSendingEvery.get(rule) ?? { ...rule, order: "every" };
-  rulesSendingEvery.set(rule, known);
-  return known;
+export function withOrderEvery(rule: Rule): Rule {
+  const cached = orderEveryCache.get(rule) ?? { ...rule, order: "every" };
+  orderEveryCache.set(rule, cached);
+  return cached;
 }

@@ -1,13 +1,20 @@
-import { bundleNameOf } from "../fleet/bundle-name.ts";
+import { computeBundleName } from "../fleet/bundle-name.ts";
 import { isSameValue } from "../fleet/same-record.ts";
-import { type Version, isSameVersion, listedVersions } from "../fleet/version.ts";
-import { partOf } from "../verdict/bundles/parts.ts";
+import { type Version, isSameVersion, normalizeVersions } from "../fleet/version.ts";
+import { findClusterPart } from "../verdict/bundles/parts.ts";
 import type { TargetBundle } from "../verdict/rollout.ts";
-import { foldersAround } from "./bundle-folders.ts";
-import { folderOf } from "./folders.ts";
-import { stageOfFiles } from "./stage-files.ts";
-import { type BundleTags, type Edits, type PlacedTag, type Tagged, type ValueTags, noEdits } from "./value-tags.ts";
-import type { Part, Stage, StagedCluster } from "../verdict/stage.ts";
+import { listEnclosingFolders } from "./bundle-folders.ts";
+import { getParentFolder } from "./folders.ts";
+import { inferStageOfFiles } from "./stage-files.ts";
+import {
+  type BundleTags,
+  type ValueEdits,
+  type LocatedTag,
+  type TaggedOptions,
+  type ValueTags,
+  noValueEdits,
+} from "./value-tags.ts";
+import type { BundlePart, Stage, StagedCluster } from "../verdict/stage.ts";
 
 // A diff does not show which clusters its line is for. Fleet's ids do: a tag counts for some clusters of a bundle if their options
 // all changed, and nothing but that tag can be the reason, or its file is named after their stage.
@@ -15,122 +22,132 @@ import type { Part, Stage, StagedCluster } from "../verdict/stage.ts";
 interface Target {
   readonly gitRepo: { readonly name: string; readonly app?: { readonly stage?: string | undefined } | undefined };
   readonly target?: string;
-  readonly targetBundles?: { readonly byName: ReadonlyMap<string, Valued> } | undefined;
+  readonly targetBundles?: { readonly byName: ReadonlyMap<string, BundleWithValues> } | undefined;
 }
 
-type Valued = Pick<TargetBundle, "facts" | "values"> & { readonly clusters?: () => readonly StagedCluster[] };
+type BundleWithValues = Pick<TargetBundle, "facts" | "values"> & { readonly clusters?: () => readonly StagedCluster[] };
 
 /** Records the tags once every cluster runs the ledger's commit. Returns `tags` itself if nothing has changed. */
-export function tagsAfterSuccess(tags: ValueTags | undefined, target: Target): ValueTags | undefined {
-  const ran = tagsOn(tags, target);
+export function recordDeployedTags(tags: ValueTags | undefined, target: Target): ValueTags | undefined {
+  const ran = computeBundleTags(tags, target);
   if (ran.length === 0) return undefined;
-  return isSameValue(ran, tags?.ran) ? tags : { before: ran, edits: noEdits, ...tags, ran };
+  return isSameValue(ran, tags?.ran) ? tags : { before: ran, edits: noValueEdits, ...tags, ran };
 }
 
 /** The tags of the ledger's commit, for each bundle that has values from git. Fleet's objects must show all of that commit. */
-export function tagsOn(known: ValueTags | undefined, { gitRepo, target, targetBundles }: Target): readonly BundleTags[] {
+export function computeBundleTags(
+  stored: ValueTags | undefined,
+  { gitRepo, target, targetBundles }: Target,
+): readonly BundleTags[] {
   const bundles = [...(targetBundles?.byName.values() ?? [])].filter((it) => it.values !== undefined);
   bundles.sort((one, other) => (one.facts.name < other.facts.name ? -1 : 1));
-  const formers = new Map((known?.ran ?? known?.before)?.map((it) => [it.name, it]));
-  const edits = known === undefined || known.ran !== undefined ? undefined : known.edits;
+  const previousByName = new Map((stored?.ran ?? stored?.before)?.map((it) => [it.name, it]));
+  const edits = stored === undefined || stored.ran !== undefined ? undefined : stored.edits;
   return bundles.map((bundle) => {
     const { name } = bundle.facts;
     const { optionIds = [], parts, stage = target || gitRepo.app?.stage } = bundle.values ?? {};
-    const reading = { bundle, former: formers.get(name), edits, gitRepo: gitRepo.name, stage };
-    if (parts === undefined) return { name, optionIds, tags: tagsOfPart({ optionIds }, reading) };
-    const tagged = parts.map((it) => ({ ...it, tags: tagsOfPart(it, reading) }));
-    return { name, optionIds, tags: sharedTags(tagged), parts: tagged };
+    const context = { bundle, previous: previousByName.get(name), edits, gitRepo: gitRepo.name, stage };
+    if (parts === undefined) return { name, optionIds, tags: computePartTags({ optionIds }, context) };
+    const tagged = parts.map((it) => ({ ...it, tags: computePartTags(it, context) }));
+    return { name, optionIds, tags: findSharedTags(tagged), parts: tagged };
   });
 }
 
-function sharedTags(parts: readonly Tagged[]): readonly Version[] {
+function findSharedTags(parts: readonly TaggedOptions[]): readonly Version[] {
   return parts[0]?.tags.filter((tag) => parts.every(({ tags }) => tags.some((it) => isSameVersion(it, tag)))) ?? [];
 }
 
 /** The tags as one of the bundles' clusters has them. */
-export function tagsOnCluster({ before, edits, ran }: ValueTags, cluster: StagedCluster): ValueTags {
-  const narrowed = (it: BundleTags) => onCluster(it, cluster);
-  return { before: before.map(narrowed), edits, ran: ran?.map(narrowed) };
+export function filterTagsByCluster({ before, edits, ran }: ValueTags, cluster: StagedCluster): ValueTags {
+  const narrow = (it: BundleTags) => selectClusterTags(it, cluster);
+  return { before: before.map(narrow), edits, ran: ran?.map(narrow) };
 }
 
-function onCluster({ parts, ...whole }: BundleTags, cluster: StagedCluster): BundleTags {
+function selectClusterTags({ parts, ...whole }: BundleTags, cluster: StagedCluster): BundleTags {
   if (parts === undefined) return whole;
-  const { optionIds = [], tags = [] } = partOf(parts, cluster) ?? {};
+  const { optionIds = [], tags = [] } = findClusterPart(parts, cluster) ?? {};
   return { name: whole.name, optionIds, tags };
 }
 
 /** The tags as the clusters of one stage have them. */
-export function tagsInStage({ before, edits, ran }: ValueTags, stage: Stage): ValueTags {
-  const narrowed = (all: BundleTags): BundleTags => {
+export function filterTagsByStage({ before, edits, ran }: ValueTags, stage: Stage): ValueTags {
+  const narrow = (all: BundleTags): BundleTags => {
     const parts = all.parts?.filter((it) => it.stage === stage.name) ?? [];
-    if (parts.length < 2) return onCluster(all, { name: "", stage });
+    if (parts.length < 2) return selectClusterTags(all, { name: "", stage });
     return {
       name: all.name,
       optionIds: [...new Set(parts.flatMap((it) => it.optionIds))].sort(),
-      tags: sharedTags(parts),
+      tags: findSharedTags(parts),
       parts,
     };
   };
-  return { before: before.map(narrowed), edits, ran: ran?.map(narrowed) };
+  return { before: before.map(narrow), edits, ran: ran?.map(narrow) };
 }
 
-interface Reading {
-  readonly bundle: Valued;
-  readonly former: BundleTags | undefined;
-  /** undefined if `former` is of the ledger's commit already. */
-  readonly edits: Edits | undefined;
+interface TagContext {
+  readonly bundle: BundleWithValues;
+  readonly previous: BundleTags | undefined;
+  /** undefined if `previous` is of the ledger's commit already. */
+  readonly edits: ValueEdits | undefined;
   readonly gitRepo: string;
   /** The stage of the parts whose clusters give none. */
   readonly stage: string | undefined;
 }
 
-type Optioned = Part & Pick<Tagged, "optionIds">;
+type PartWithOptions = BundlePart & Pick<TaggedOptions, "optionIds">;
 
-function tagsOfPart(part: Optioned, reading: Reading): readonly Version[] {
-  const { bundle, former, edits } = reading;
+function computePartTags(part: PartWithOptions, context: TagContext): readonly Version[] {
+  const { bundle, previous, edits } = context;
   // Equal options have equal values, on whichever clusters they were seen.
-  const hasOptions = ({ optionIds }: Tagged) => part.optionIds.length > 0 && part.optionIds.every((it) => optionIds.includes(it));
-  const same = former?.parts?.find((it) => it.tags.length > 0 && hasOptions(it));
-  if (same !== undefined || edits === undefined) return (same ?? former)?.tags ?? [];
-  if (former?.parts === undefined) return tagsAfter(former, part, { ...reading, edits });
+  const hasOptions = ({ optionIds }: TaggedOptions) =>
+    part.optionIds.length > 0 && part.optionIds.every((it) => optionIds.includes(it));
+  const same = previous?.parts?.find((it) => it.tags.length > 0 && hasOptions(it));
+  if (same !== undefined || edits === undefined) return (same ?? previous)?.tags ?? [];
+  if (previous?.parts === undefined) return applyTagEdits(previous, part, { ...context, edits });
   const { parts } = bundle.values ?? {};
-  const clusters = (bundle.clusters?.() ?? []).filter((it) => parts === undefined || partOf(parts, it) === part);
-  const formers = [...new Set(clusters.map((it) => partOf(former.parts, it)))];
+  const clusters = (bundle.clusters?.() ?? []).filter((it) => parts === undefined || findClusterPart(parts, it) === part);
+  const previousParts = [...new Set(clusters.map((it) => findClusterPart(previous.parts, it)))];
   // Clusters that were apart, and have the same options now, have the same tags too.
-  if (formers.length > 1 && part.optionIds.length > 1) return [];
-  return formers.map((it) => tagsAfter(it, part, { ...reading, edits })).find((it) => it.length > 0) ?? [];
+  if (previousParts.length > 1 && part.optionIds.length > 1) return [];
+  return previousParts.map((it) => applyTagEdits(it, part, { ...context, edits })).find((it) => it.length > 0) ?? [];
 }
 
-function tagsAfter(former: Tagged | undefined, part: Optioned, reading: Reading & { readonly edits: Edits }): readonly Version[] {
-  const { bundle, edits, gitRepo } = reading;
-  const { tags = [], optionIds = [] } = former ?? {};
-  const kept = optionIds.filter((it) => part.optionIds.includes(it)).length;
-  if (kept > 0 && kept === optionIds.length) return tags;
+function applyTagEdits(
+  previous: TaggedOptions | undefined,
+  part: PartWithOptions,
+  context: TagContext & { readonly edits: ValueEdits },
+): readonly Version[] {
+  const { bundle, edits, gitRepo } = context;
+  const { tags = [], optionIds = [] } = previous ?? {};
+  const unchangedCount = optionIds.filter((it) => part.optionIds.includes(it)).length;
+  if (unchangedCount > 0 && unchangedCount === optionIds.length) return tags;
   if (edits.others === "unclear") return [];
   // A tag that is added without a removal overrides some other tag, and the diff may not show which.
   const isOverride = edits.added.length > edits.removed.length;
   const isTouched = (tag: Version) =>
     edits.removed.some((it) => it.version === tag.version) || edits.added.some((it) => it.name === tag.name && it.name !== "");
   const untouched = isOverride ? [] : tags.filter((it) => !isTouched(it));
-  if (kept > 0) return untouched;
-  const isSole = former !== undefined && edits.others === "none" && listedVersions(edits.added.map(unplaced)).length === 1;
-  const place = { gitRepo, bundle: bundle.facts.name, stage: part.stage ?? reading.stage };
-  const isShared = ({ folder }: PlacedTag) =>
-    bundle.values?.from === "shared" && folder !== undefined && bundleNameOf(gitRepo, folder) === place.bundle;
-  const added = edits.added.filter((it) => isSole || isShared(it) || isInFileOfStage(it, place));
-  return listedVersions([...added.map(unplaced), ...untouched]);
+  if (unchangedCount > 0) return untouched;
+  const isOnlyEdit =
+    previous !== undefined && edits.others === "none" && normalizeVersions(edits.added.map(stripLocation)).length === 1;
+  const location = { gitRepo, bundle: bundle.facts.name, stage: part.stage ?? context.stage };
+  const isShared = ({ folder }: LocatedTag) =>
+    bundle.values?.from === "shared" && folder !== undefined && computeBundleName(gitRepo, folder) === location.bundle;
+  const added = edits.added.filter((it) => isOnlyEdit || isShared(it) || isInStageFile(it, location));
+  return normalizeVersions([...added.map(stripLocation), ...untouched]);
 }
 
-function unplaced({ folder: _folder, file: _file, ...version }: PlacedTag): Version {
+function stripLocation({ folder: _folder, file: _file, ...version }: LocatedTag): Version {
   return version;
 }
 
 /** True if the tag is in a file of the bundle that is named after the stage, such as values-prod.yaml. */
-export function isInFileOfStage(
-  { file }: PlacedTag,
+export function isInStageFile(
+  { file }: LocatedTag,
   { gitRepo, bundle, stage = "" }: { gitRepo: string; bundle: string; stage: string | undefined },
 ): boolean {
-  const home = file && foldersAround(folderOf(file)).find((it) => bundleNameOf(gitRepo, it) === bundle);
-  if (file === undefined || home === undefined) return false;
-  return stageOfFiles([file.slice(home.length)], { own: stage, others: [] }) === "own";
+  const bundleFolder =
+    file && listEnclosingFolders(getParentFolder(file)).find((it) => computeBundleName(gitRepo, it) === bundle);
+  if (file === undefined || bundleFolder === undefined) return false;
+  return inferStageOfFiles([file.slice(bundleFolder.length)], { own: stage, others: [] }) === "own";
 }

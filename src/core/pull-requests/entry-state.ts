@@ -1,4 +1,4 @@
-import type { PodFault, Remedy } from "../verdict/rollout.ts";
+import type { PodFailureKind, Remedy } from "../verdict/rollout.ts";
 import type { UnconfirmedReason } from "./unconfirmed.ts";
 
 /**
@@ -13,7 +13,7 @@ import type { UnconfirmedReason } from "./unconfirmed.ts";
  * - reverted: a later landing is the inverse of the change, or the change failed and none of its lines is left.
  * - rolledBack: Fleet has moved to a commit that lacks the change.
  */
-export const words = [
+export const entryStatuses = [
   "open",
   "unchanged",
   "failed",
@@ -26,8 +26,8 @@ export const words = [
 ] as const;
 
 /** An entry's state, with all that a report about the state needs. */
-export interface EntryState extends Moment {
-  readonly word: (typeof words)[number];
+export interface EntryState extends TargetSnapshot {
+  readonly status: (typeof entryStatuses)[number];
   /**
    * The landings that reverted this change, edited it, hold it up, or fixed its failure: "#14", or a short SHA. If a failed Job
    * blames no change, the apps that Fleet cannot read.
@@ -42,7 +42,7 @@ export interface EntryState extends Moment {
   /** Set with "heldUp" while Fleet's controller does not pass the change on. */
   readonly isStalled?: true | undefined;
   /** Only with "open", in a comment or a status by app: what the change waits for. Set once that is due to be reported. */
-  readonly wait?: OwnWait | undefined;
+  readonly wait?: EntryWait | undefined;
   /** Set from a rollback or a failure until the entry's next outcome, if the change was deployed before that. */
   readonly wasDeployed?: true | undefined;
   /** Only with "changed": set if none of the lines that the change added is left. */
@@ -50,31 +50,31 @@ export interface EntryState extends Moment {
   /** The landing that edited the change's lines after they ran. A status's ledger sets this only after a rollback. */
   readonly changedSince?: string | undefined;
   /** Only in a comment: other apps that were failing when the change ran. An earlier release has stored the names of Bundles. */
-  readonly failingBeside?: { readonly count: number; readonly names: readonly string[] } | undefined;
+  readonly otherFailingApps?: { readonly count: number; readonly names: readonly string[] } | undefined;
   /** Only in a comment, for a GitRepo of several bundles: the failure of the entry's own bundle. */
-  readonly failure?: OwnFailure | undefined;
+  readonly failure?: EntryFailure | undefined;
   /** Only in a comment, with "deployed": set while a bundle of the entry is in a crash loop that is no failure yet. */
-  readonly crash?: { readonly bundle: string; readonly fault: PodFault; readonly text: string } | undefined;
+  readonly crash?: { readonly bundle: string; readonly fault: PodFailureKind; readonly text: string } | undefined;
   /** Only with "unconfirmed". Absent in data from an earlier release. */
   readonly reason?: UnconfirmedReason | undefined;
   /** Only with "reverted": set until the revert is deployed. */
-  readonly isUnderWay?: true | undefined;
+  readonly isRevertPending?: true | undefined;
   /** Only with "rolledBack". */
-  readonly departure?: Departure | undefined;
+  readonly rollback?: RollbackInfo | undefined;
 }
 
 /** What a change waits for, as the fields of a `Sentence`, and the time at which that was true. The texts are untrusted. */
-export interface OwnWait {
+export interface EntryWait {
   readonly ms: number;
   readonly opening: string;
   readonly names: readonly string[];
   readonly count: number;
-  /** See `storeCause`. */
+  /** See `serializeCause`. */
   readonly reason: string;
 }
 
 /** The failure of one bundle. The fields mean the same as in `CommentRow`. */
-export interface OwnFailure {
+export interface EntryFailure {
   readonly failed: number;
   readonly failedNames: readonly string[];
   readonly failureMessage: string;
@@ -84,7 +84,7 @@ export interface OwnFailure {
 }
 
 /** The target as it was when an entry got its state. */
-export interface Moment {
+export interface TargetSnapshot {
   /** Fleet's commit. */
   readonly commit: string;
   readonly ms: number;
@@ -94,7 +94,7 @@ export interface Moment {
   readonly offline?: { readonly count: number; readonly names: readonly string[] } | undefined;
 }
 
-export interface Departure {
+export interface RollbackInfo {
   /** The last commit that had the entry. */
   readonly from: string;
   /** rewrite: a force-push, or a moved tag · switch: another branch or pin. */

@@ -1,11 +1,11 @@
-import { bundleNameOf } from "../fleet/bundle-name.ts";
-import { differsByCluster } from "../verdict/bundles/target-bundles.ts";
+import { computeBundleName } from "../fleet/bundle-name.ts";
+import { mayDifferByCluster } from "../verdict/bundles/target-bundles.ts";
 import type { Rollout } from "../verdict/rollout.ts";
-import { filesBelow, foldersAround } from "./bundle-folders.ts";
+import { listFilesInBundle, listEnclosingFolders } from "./bundle-folders.ts";
 import type { Entry } from "./entry.ts";
-import { anyFolder, isUndeployed } from "./folders.ts";
-import { type Ledger, hasLeft } from "./ledger.ts";
-import { type Stages, isForAllStages, stageOfFiles } from "./stage-files.ts";
+import { anyFolder, isUndeployedFolder } from "./folders.ts";
+import { type Ledger, isEntryAbsent } from "./ledger.ts";
+import { type StageNames, isForAllStages, inferStageOfFiles } from "./stage-files.ts";
 
 // Only a bundle with evidence of a change can give that change a success. The usual evidence is the difference between the bundle
 // before and after (match-bundles.ts). These are the two situations in which there is no such difference to look at.
@@ -19,18 +19,19 @@ export function findBundlesByFiles(
   ledger: Ledger,
   { gitRepo, bundles }: { readonly gitRepo: string; readonly bundles: readonly string[] },
 ): readonly string[] | undefined {
-  const folders = entry.matching?.folders ?? [];
-  const hasOneBundle = bundles.length <= 1 && ledger.isDivided !== true;
-  if (ledger.bundles?.length !== 0 || hasOneBundle || entry.place !== "inside" || folders.includes(anyFolder)) return undefined;
-  if (folders.every(isUndeployed)) return undefined;
-  const ofFolders = new Set(folders.flatMap(foldersAround).map((it) => bundleNameOf(gitRepo, it)));
+  const folders = entry.pendingMatch?.folders ?? [];
+  const hasOneBundle = bundles.length <= 1 && ledger.hasHadSeveralBundles !== true;
+  if (ledger.bundles?.length !== 0 || hasOneBundle || entry.location !== "inside" || folders.includes(anyFolder))
+    return undefined;
+  if (folders.every(isUndeployedFolder)) return undefined;
+  const folderBundles = new Set(folders.flatMap(listEnclosingFolders).map((it) => computeBundleName(gitRepo, it)));
   // A bundle with its own `name:` does not show its folder, so it could be any other app's.
-  return bundles.filter((it) => ofFolders.has(it));
+  return bundles.filter((it) => folderBundles.has(it));
 }
 
 interface Target {
   readonly rollout: Rollout;
-  readonly stages: Stages;
+  readonly stages: StageNames;
 }
 
 /**
@@ -38,20 +39,20 @@ interface Target {
  * other evidence: it alone explains the commit's new deployment ids, or it has a file that the target's clusters read.
  */
 export function maySharePastSuccess(entry: Entry, ledger: Ledger, { rollout, stages }: Target): boolean {
-  if (entry.matching === undefined || entry.impact !== "own") return true;
+  if (entry.pendingMatch === undefined || entry.impact !== "own") return true;
   if (entry.state.jobError !== undefined) return false;
   // Without earlier bundles to compare with, a later match would show no more.
   if (ledger.bundles === undefined) return true;
-  const isBeside = (it: Entry) =>
-    it.commit !== entry.commit && !hasLeft(it) && it.impact === "own" && it.cameWith === entry.cameWith;
-  if (ledger.bundles.length > 0 && !ledger.entries.some(isBeside)) return true;
+  const isInSameRollout = (it: Entry) =>
+    it.commit !== entry.commit && !isEntryAbsent(it) && it.impact === "own" && it.introducedBy === entry.introducedBy;
+  if (ledger.bundles.length > 0 && !ledger.entries.some(isInSameRollout)) return true;
   const { gitRepo, targetBundles } = rollout;
   const present = [...(targetBundles?.byName.values() ?? [])].flatMap((it) => (it.isOnTarget ? it.facts : []));
   return [...ledger.bundles, ...present].some(({ name }) => {
-    const files = filesBelow(entry, { gitRepo: gitRepo.name, bundle: name }) ?? [];
+    const files = listFilesInBundle(entry, { gitRepo: gitRepo.name, bundle: name }) ?? [];
     const record = targetBundles?.byName.get(name)?.record;
-    const isAlikeEverywhere = record !== undefined && !differsByCluster(record);
-    const stage = stageOfFiles(files, stages);
-    return stage === "own" || files.some(isForAllStages) || (files.length > 0 && stage === "any" && isAlikeEverywhere);
+    const isSameOnAllClusters = record !== undefined && !mayDifferByCluster(record);
+    const stage = inferStageOfFiles(files, stages);
+    return stage === "own" || files.some(isForAllStages) || (files.length > 0 && stage === "any" && isSameOnAllClusters);
   });
 }

@@ -1,7 +1,10 @@
 import { expect, test } from "vitest";
-import { nearest, placing } from "./folders.ts";
+import { pickNearestLocation, createFileLocator } from "./folders.ts";
 
-const place = placing({ paths: ["apps/pay"], otherPaths: () => ["apps/pay", "apps/cart", "apps/payroll", "apps", "docs/site"] });
+const place = createFileLocator({
+  paths: ["apps/pay"],
+  otherPaths: () => ["apps/pay", "apps/cart", "apps/payroll", "apps", "docs/site"],
+});
 
 test.each([
   ["inside", "a file in its folder", ["apps/pay/fleet.yaml"]],
@@ -16,7 +19,7 @@ test.each([
   ["unclear", "a folder whose name only begins like a page's", ["readme-app/a.yaml", "docs-app/a.yaml"]],
   ["unclear", "no files", []],
 ])("%s: %s", (expected, _name, paths) => {
-  expect(nearest(paths.map((path) => place({ path, oldPath: path })))).toBe(expected);
+  expect(pickNearestLocation(paths.map((path) => place({ path, oldPath: path })))).toBe(expected);
 });
 
 test("a file that is moved out of the GitRepo's folders changes them", () => {

@@ -1,8 +1,8 @@
-import { type FilePlace, isCleared, nearest } from "./folders.ts";
+import { type FileLocation, isLocationRuledOut, pickNearestLocation } from "./folders.ts";
 import type { Entry } from "./entry.ts";
-import { type Ledger, hasLeft, isLeaving, isOpen, isUndone, withEntries } from "./ledger.ts";
+import { type Ledger, isEntryAbsent, isRollbackPending, isEntryOpen, isEntryUndone, mapEntries } from "./ledger.ts";
 
-export interface ShownChange {
+export interface ObservedChange {
   readonly commit: string;
   /** Whether Fleet's deployment ids show that the commit changed the target. */
   readonly change: "some" | "none";
@@ -14,33 +14,35 @@ export interface ShownChange {
  * Sets `impact` on the new entries. Fleet's deployment ids only show what all landings of a rollout did together. A landing's
  * files rule it out only if another landing explains the change, because a symbolic link can reach into any folder.
  */
-export function withImpacts(before: Ledger, { commit, change, mixedWith }: ShownChange): Ledger {
-  const isNew = (it: Entry) => it.impact === undefined || (it.state.word === "open" && mixedWith.includes(it.cameWith));
-  const ledger = withGroupNoted(
+export function assignImpacts(before: Ledger, { commit, change, mixedWith }: ObservedChange): Ledger {
+  const isNew = (it: Entry) => it.impact === undefined || (it.state.status === "open" && mixedWith.includes(it.introducedBy));
+  const ledger = markEvaluatedInGroup(
     before,
-    before.entries.filter((it) => isNew(it) || it.cameWith === commit),
+    before.entries.filter((it) => isNew(it) || it.introducedBy === commit),
   );
-  if (change === "none") return withEntries(ledger, (it) => (it.impact ? it : { ...it, impact: "none" }));
+  if (change === "none") return mapEntries(ledger, (it) => (it.impact ? it : { ...it, impact: "none" }));
   const suspects = ledger.entries.filter((it) => isNew(it) || (it.impact === "own" && isUnsettled(it)));
-  const closest = nearest(suspects.map((it) => it.place));
-  const placed = withEntries(ledger, (it) =>
-    isNew(it) ? { ...it, impact: isCleared(it.place, closest) ? "none" : "own", cameWith: commit } : it,
+  const closest = pickNearestLocation(suspects.map((it) => it.location));
+  const updated = mapEntries(ledger, (it) =>
+    isNew(it) ? { ...it, impact: isLocationRuledOut(it.location, closest) ? "none" : "own", introducedBy: commit } : it,
   );
-  return placed.lastChange === commit ? placed : { ...placed, lastChange: commit };
+  return updated.lastChange === commit ? updated : { ...updated, lastChange: commit };
 }
 
-/** Sets `isJudgedInGroup` on the entries that are judged together, if one of them is undone already. */
-function withGroupNoted(ledger: Ledger, group: readonly Entry[]): Ledger {
-  if (!group.some((it) => isUndone(it) && !hasLeft(it))) return ledger;
-  return withEntries(ledger, (it) => (group.includes(it) && it.isJudgedInGroup !== true ? { ...it, isJudgedInGroup: true } : it));
+/** Sets `isEvaluatedInGroup` on the entries that are judged together, if one of them is undone already. */
+function markEvaluatedInGroup(ledger: Ledger, group: readonly Entry[]): Ledger {
+  if (!group.some((it) => isEntryUndone(it) && !isEntryAbsent(it))) return ledger;
+  return mapEntries(ledger, (it) =>
+    group.includes(it) && it.isEvaluatedInGroup !== true ? { ...it, isEvaluatedInGroup: true } : it,
+  );
 }
 
 /** Counts each new landing with files in one of these places as a change. Used while Fleet cannot show what a commit changes. */
-export function withImpactsByFiles(ledger: Ledger, places: readonly FilePlace[]): Ledger {
-  return withEntries(ledger, (it) => (it.impact === undefined && places.includes(it.place) ? { ...it, impact: "own" } : it));
+export function assignImpactsByFiles(ledger: Ledger, locations: readonly FileLocation[]): Ledger {
+  return mapEntries(ledger, (it) => (it.impact === undefined && locations.includes(it.location) ? { ...it, impact: "own" } : it));
 }
 
 /** True if the entry's change, or its rollback, is not deployed yet. */
 function isUnsettled(entry: Entry): boolean {
-  return isOpen(entry.state) || isLeaving(entry);
+  return isEntryOpen(entry.state) || isRollbackPending(entry);
 }

@@ -1,19 +1,19 @@
 import type { BundleFacts } from "../verdict/rollout.ts";
 import type { EntryState } from "./entry-state.ts";
 import type { Entry, EntryDetails } from "./entry.ts";
-import { mayConcern } from "./folders.ts";
+import { mayAffectGitRepo } from "./folders.ts";
 import { isOverwritten } from "./trace.ts";
 import type { ValueTags } from "./value-tags.ts";
-import { overlap } from "../verdict/bundles/places.ts";
+import { maySelectionsOverlap } from "../verdict/bundles/cluster-selection.ts";
 
 /*
  * What became of each pull request? Every stream keeps a ledger with one entry for each landing (a merged pull request or a
  * push), and every destination reads that ledger.
  *
- * 1. move.ts brings the ledger to Fleet's commit. The lines of each landing that came or went show what is left of each entry.
+ * 1. advance-ledger.ts brings the ledger to Fleet's commit. The lines of each landing that came or went show what is left of each entry.
  * 2. impacts.ts says which of the new landings changed the target, by Fleet's deployment ids and by their files.
  * 3. match-bundles.ts says which of the GitRepo's bundles each new landing changed. evidence.ts has the exceptions.
- * 4. words.ts sets each entry's state at a success, failures.ts at a failure, and failed-job.ts if Fleet's Job fails.
+ * 4. transitions.ts sets each entry's state at a success, failures.ts at a failure, and failed-job.ts if Fleet's Job fails.
  *    job-culprits.ts says whom a failed Job blames.
  *
  * This folder knows no kind of destination and no merge method. An unclear case is "unconfirmed", and gets no special rule.
@@ -33,9 +33,9 @@ export interface Ledger {
   /** Set from an upgrade until the first outcome, if a release without a ledger may have reported some entries already. */
   readonly isResumed?: true | undefined;
   /** Set once the GitRepo has had several bundles. If only one bundle is left later, its app keeps its name. */
-  readonly isDivided?: true | undefined;
+  readonly hasHadSeveralBundles?: true | undefined;
   /** The folders of bundles whose names Fleet has cut, as far as the landings' files have shown them. */
-  readonly cutFolders?: readonly string[] | undefined;
+  readonly truncatedFolders?: readonly string[] | undefined;
   /** Oldest first. */
   readonly entries: readonly Entry[];
   /** Absent if no bundle of the target has Helm values from git. */
@@ -52,46 +52,50 @@ export interface SeenBundle extends BundleFacts {
 /** The version begins at 1, which is reserved for the successes that a release without a ledger has queued. */
 export const emptyLedger: Ledger = { commit: "", runs: "", lastChange: "", version: 1, entries: [] };
 
-export function isOpen({ word }: Pick<EntryState, "word">): boolean {
-  return word === "open" || word === "failed" || word === "heldUp";
+export function isEntryOpen({ status }: Pick<EntryState, "status">): boolean {
+  return status === "open" || status === "failed" || status === "heldUp";
 }
 
 /** True if the state counts as a success. A change that has failed turns green only if all its lines are still there. */
-export function isGreen({ word, hasFailed }: Pick<EntryState, "word" | "hasFailed">): boolean {
-  return word === "deployed" || word === "unchanged" || (word === "changed" && hasFailed !== true);
+export function isEntrySuccessful({ status, hasFailed }: Pick<EntryState, "status" | "hasFailed">): boolean {
+  return status === "deployed" || status === "unchanged" || (status === "changed" && hasFailed !== true);
 }
 
 /** True if there is something to report to the entry's author: an outcome, or what the change waits for. */
-export function hasWord({ state }: Pick<Entry, "state">): boolean {
-  return state.word !== "open" || state.wait !== undefined;
+export function isEntryReportable({ state }: Pick<Entry, "state">): boolean {
+  return state.status !== "open" || state.wait !== undefined;
 }
 
-export function isHeldUpByJob({ state }: Pick<Entry, "state">): boolean {
-  return state.word === "heldUp" && state.jobError !== undefined;
+export function isBlockedByJob({ state }: Pick<Entry, "state">): boolean {
+  return state.status === "heldUp" && state.jobError !== undefined;
 }
 
-export function hasLeft({ leftWith }: Entry): boolean {
-  return leftWith !== undefined;
+export function isEntryAbsent({ lastPresentIn }: Entry): boolean {
+  return lastPresentIn !== undefined;
 }
 
 /** True if Fleet has left the entry, and its state does not show that yet. A rollback takes nothing from a reverted change. */
-export function isLeaving({ state, leftWith }: Entry): boolean {
-  return leftWith !== undefined && state.word !== "rolledBack" && (state.word !== "reverted" || state.isUnderWay === true);
+export function isRollbackPending({ state, lastPresentIn }: Entry): boolean {
+  return (
+    lastPresentIn !== undefined &&
+    state.status !== "rolledBack" &&
+    (state.status !== "reverted" || state.isRevertPending === true)
+  );
 }
 
 /** The name of the landing that brought a cherry-picked copy of the entry; undefined if the entry did not come as a copy. */
-export function copiedAs({ carrier }: Entry): string | undefined {
+export function getCherryPickName({ carrier }: Entry): string | undefined {
   return carrier?.isCopy === true ? carrier.name : undefined;
 }
 
 /** Replaces the given details of the entry, and keeps the others. */
-export function withDetails(entry: Entry, details: EntryDetails): Entry {
+export function withEntryDetails(entry: Entry, details: EntryDetails): Entry {
   return { ...entry, details: { ...entry.details, ...details } };
 }
 
 /** Whether the entry changed the target. Until Fleet has shown that, the place of the entry's files decides. */
-export function mayHaveChanged({ impact, place }: Entry): boolean {
-  return impact === undefined ? mayConcern(place) : impact === "own";
+export function mayHaveChanged({ impact, location }: Entry): boolean {
+  return impact === undefined ? mayAffectGitRepo(location) : impact === "own";
 }
 
 /** True if Fleet's deployment ids changed with the entry, but the entry changed nothing that the target's clusters read. */
@@ -100,70 +104,74 @@ export function changesNoBundle({ bundles }: Entry): boolean {
 }
 
 /** The impact to report. Fleet's deployment ids can suggest a change although the entry's bundles then show none. */
-export function impactOf({ impact, state }: Pick<Entry, "impact" | "state">): Entry["impact"] {
-  return state.word === "unchanged" ? "none" : impact;
+export function getReportedImpact({ impact, state }: Pick<Entry, "impact" | "state">): Entry["impact"] {
+  return state.status === "unchanged" ? "none" : impact;
 }
 
 export function sharesBundle(one: Entry, other: Entry): boolean {
-  const isShared = (name: string) => other.bundles?.includes(name) !== false && overlap(one.places?.[name], other.places?.[name]);
-  return bundlesOf(one)?.some(isShared) ?? !changesNoBundle(other);
+  const isShared = (name: string) =>
+    other.bundles?.includes(name) !== false && maySelectionsOverlap(one.places?.[name], other.places?.[name]);
+  return getEntryBundles(one)?.some(isShared) ?? !changesNoBundle(other);
 }
 
 /** `Entry.bundles`, or a GitRepo's only bundle if the entry has changed it on some of its clusters. */
-export function bundlesOf({ bundles, places }: Pick<Entry, "bundles" | "places">): readonly string[] | undefined {
+export function getEntryBundles({ bundles, places }: Pick<Entry, "bundles" | "places">): readonly string[] | undefined {
   return bundles ?? (places && Object.keys(places));
 }
 
 /** True if the entry's own files explain the change of the target. */
-export function isCertain({ place, isShared }: Entry): boolean {
-  return place === "inside" && isShared !== true;
+export function isCertainCause({ location, isShared }: Entry): boolean {
+  return location === "inside" && isShared !== true;
 }
 
 /** The entries most likely to blame: those of the newest rollout, and among them those with files in the app's own folder. */
-export function likeliestOf(entries: readonly Entry[]): readonly Entry[] {
-  const newest = entries.filter((it) => it.cameWith === entries.at(-1)?.cameWith);
-  return narrowed(newest, isCertain);
+export function selectLikeliestCulprits(entries: readonly Entry[]): readonly Entry[] {
+  const newest = entries.filter((it) => it.introducedBy === entries.at(-1)?.introducedBy);
+  return filterOrAll(newest, isCertainCause);
 }
 
 /** The entries that pass the test, or all of them if none does. */
-export function narrowed(entries: readonly Entry[], test: (entry: Entry) => boolean): readonly Entry[] {
+export function filterOrAll(entries: readonly Entry[], test: (entry: Entry) => boolean): readonly Entry[] {
   return entries.some(test) ? entries.filter(test) : entries;
 }
 
 /** For people: "#2", or a short SHA. `numberPrefix` is the host's character before a number. */
-export function nameOf({ number, commit }: Pick<Entry, "number" | "commit">, numberPrefix: string): string {
+export function formatEntryName({ number, commit }: Pick<Entry, "number" | "commit">, numberPrefix: string): string {
   return number === 0 ? commit.slice(0, 7) : `${numberPrefix}${number}`;
 }
 
 /** The key of an entry. It is equal for two entries of the same landing. */
-export function idOf(entry: Pick<Entry, "number" | "commit">): string {
-  return nameOf(entry, "#");
+export function getEntryId(entry: Pick<Entry, "number" | "commit">): string {
+  return formatEntryName(entry, "#");
 }
 
 /** True if a later landing was seen to take lines from the entry, unless that landing changed nothing on this target. */
-export function isEdited({ loss, changedBy }: Entry, { entries }: Ledger, numberPrefix: string): boolean {
-  return loss !== undefined && !entries.some((it) => impactOf(it) === "none" && nameOf(it, numberPrefix) === changedBy);
+export function isEntryEdited({ loss, changedBy }: Entry, { entries }: Ledger, numberPrefix: string): boolean {
+  return (
+    loss !== undefined &&
+    !entries.some((it) => getReportedImpact(it) === "none" && formatEntryName(it, numberPrefix) === changedBy)
+  );
 }
 
 /** True if the entry was overwritten before it had any trouble, and another change of the same bundles has trouble. */
-export function isReplacedByTroubled(entry: Entry, { entries }: Ledger): boolean {
-  const isTroubled = (it: Entry) => isOpen(it.state) && it.details.cause !== undefined && sharesBundle(it, entry);
-  return entry.details.cause === undefined && isOverwritten(entry) && entries.some(isTroubled);
+export function isReplacedByUnhealthy(entry: Entry, { entries }: Ledger): boolean {
+  const isUnhealthy = (it: Entry) => isEntryOpen(it.state) && it.details.cause !== undefined && sharesBundle(it, entry);
+  return entry.details.cause === undefined && isOverwritten(entry) && entries.some(isUnhealthy);
 }
 
 /** True if later landings have undone a change that concerns this GitRepo. A change of another app's files does not count. */
-export function isUndone({ content, impact, place }: Entry): boolean {
-  return content === "undone" && (impact === "own" || place === "inside");
+export function isEntryUndone({ content, impact, location }: Entry): boolean {
+  return content === "undone" && (impact === "own" || location === "inside");
 }
 
 /** True if the entry is the inverse of an earlier one. */
-export function isRevert(entry: Entry, { entries }: Ledger, numberPrefix: string): boolean {
-  return entries.some((it) => it.loss === "inverse" && it.changedBy === nameOf(entry, numberPrefix));
+export function isRevertEntry(entry: Entry, { entries }: Ledger, numberPrefix: string): boolean {
+  return entries.some((it) => it.loss === "inverse" && it.changedBy === formatEntryName(entry, numberPrefix));
 }
 
-/** Returns `ledger` itself if `change` returns every entry itself, so that nothing is stored again. */
-export function withEntries(ledger: Ledger, change: (entry: Entry) => Entry): Ledger {
-  const entries = ledger.entries.map(change);
+/** Returns `ledger` itself if `update` returns every entry itself, so that nothing is stored again. */
+export function mapEntries(ledger: Ledger, update: (entry: Entry) => Entry): Ledger {
+  const entries = ledger.entries.map(update);
   if (entries.every((it, index) => it === ledger.entries[index])) return ledger;
   return { ...ledger, entries, version: Math.max(ledger.version, ...entries.map((it) => it.version)) };
 }

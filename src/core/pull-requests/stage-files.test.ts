@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isForAllStages, stageOfFiles } from "./stage-files.ts";
+import { isForAllStages, inferStageOfFiles } from "./stage-files.ts";
 
 test.each([
   ["values-prod.yaml", "prod", "dev", "own"],
@@ -21,7 +21,7 @@ test.each([
   ["test-data.yaml", "prod", "test", "any"],
   ["", "prod", "dev", "any"],
 ])("%j in the stage %j beside %j: %s", (...[paths, own, other, stage]) => {
-  expect(stageOfFiles(paths.split(" ").filter(Boolean), { own, others: [other].filter(Boolean) })).toBe(stage);
+  expect(inferStageOfFiles(paths.split(" ").filter(Boolean), { own, others: [other].filter(Boolean) })).toBe(stage);
 });
 
 test("only manifests and templates outside of overlays are known to be for all stages", () => {

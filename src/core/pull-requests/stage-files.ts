@@ -1,9 +1,9 @@
-import { patternOf, stageWordIn, wordsOf } from "../fleet/stage-words.ts";
+import { toStagePattern, findStageWord, splitNameWords } from "../fleet/stage-names.ts";
 import { isFleetYaml } from "./folders.ts";
 
 // A Bundle does not show which values file a cluster gets. Teams name such files and overlays after their stages, so the names decide.
 
-export interface Stages {
+export interface StageNames {
   /** The target, or else the GitRepo's stage; "" if there is neither. */
   readonly own: string;
   /** The Notification's other targets. */
@@ -16,8 +16,8 @@ export interface Stages {
 export type FilesStage = "own" | "other" | "any";
 
 /** Which stage these files of one bundle are for. Their paths begin below the bundle's folder. */
-export function stageOfFiles(paths: readonly string[], stages: Stages): FilesStage {
-  const found = paths.map((it) => stageOfFile(it, stages));
+export function inferStageOfFiles(paths: readonly string[], stages: StageNames): FilesStage {
+  const found = paths.map((it) => inferStageOfFile(it, stages));
   if (found.includes("own")) return "own";
   return found.length > 0 && found.every((it) => it === "other") ? "other" : "any";
 }
@@ -27,39 +27,39 @@ const sharedFolder = /(?:^|\/)(?:base|templates)\//;
 
 /** True for a manifest or a template that every stage reads, because it lies in no overlay. */
 export function isForAllStages(path: string): boolean {
-  const words = wordsOf(path);
-  const mayHoldValues = words.includes("values") || isFleetYaml(path) || stageWordIn(words) !== undefined;
+  const words = splitNameWords(path);
+  const mayHoldValues = words.includes("values") || isFleetYaml(path) || findStageWord(words) !== undefined;
   return sharedFolder.test(path) || (!path.includes("/") && !mayHoldValues);
 }
 
-function stageOfFile(path: string, { own, others, clusters }: Stages): FilesStage {
+function inferStageOfFile(path: string, { own, others, clusters }: StageNames): FilesStage {
   if (sharedFolder.test(path)) return "any";
   const labels = path
     .replace(/\.\w+$/, "")
     .split("/")
-    .map(labelOf)
+    .map(toLabel)
     .filter(Boolean);
   // The values of prod are not only for a cluster that is called prod.
-  const unusual = new Set(labels.filter((it) => it !== labelOf(own) && usualPlaceOf(it) === undefined));
-  const named = clusters?.all.filter((it) => unusual.has(labelOf(it))) ?? [];
-  if (named.length > 0) return named.some((it) => clusters?.own.includes(it)) ? "own" : "other";
+  const nonStageLabels = new Set(labels.filter((it) => it !== toLabel(own) && getStageRank(it) === undefined));
+  const matchingClusters = clusters?.all.filter((it) => nonStageLabels.has(toLabel(it))) ?? [];
+  if (matchingClusters.length > 0) return matchingClusters.some((it) => clusters?.own.includes(it)) ? "own" : "other";
   if (own === "") return "any";
-  const ownLabel = labelOf(own);
+  const ownLabel = toLabel(own);
   if (labels.includes(ownLabel)) return "own";
   // The stage prod-eu may read the values of prod.
   if (labels.some((it) => `-${ownLabel}-`.includes(`-${it}-`))) return "any";
-  if (others.some((it) => labels.includes(labelOf(it)))) return "other";
-  const places = labels.flatMap((it) => usualPlaceOf(it) ?? []);
-  const ownPlace = usualPlaceOf(ownLabel);
-  if (places.length === 0 || ownPlace === undefined || places.includes(ownPlace)) return "any";
+  if (others.some((it) => labels.includes(toLabel(it)))) return "other";
+  const ranks = labels.flatMap((it) => getStageRank(it) ?? []);
+  const ownRank = getStageRank(ownLabel);
+  if (ranks.length === 0 || ownRank === undefined || ranks.includes(ownRank)) return "any";
   // If each stage is a GitRepo of its own, `others` is empty. Any usual name of another stage then counts.
-  const isKnownStage = others.length === 0 || others.some((it) => places.includes(usualPlaceOf(labelOf(it)) ?? -1));
+  const isKnownStage = others.length === 0 || others.some((it) => ranks.includes(getStageRank(toLabel(it)) ?? -1));
   return isKnownStage ? "other" : "any";
 }
 
 /** `values-Prod_EU` and `prod-eu.values` give `prod-eu`. */
-function labelOf(name: string): string {
-  return wordsOf(name)
+function toLabel(name: string): string {
+  return splitNameWords(name)
     .filter((it) => it !== "values")
     .join("-");
 }
@@ -68,7 +68,7 @@ function labelOf(name: string): string {
  * A number that is equal for the usual names of one stage, such as prod and production. undefined for any other name, and for a
  * name that covers several stages, such as nonprod.
  */
-function usualPlaceOf(label: string): number | undefined {
-  const word = label.includes("nonprod") ? undefined : stageWordIn(wordsOf(label));
-  return word !== undefined && patternOf(word) === "*" ? word.place : undefined;
+function getStageRank(label: string): number | undefined {
+  const word = label.includes("nonprod") ? undefined : findStageWord(splitNameWords(label));
+  return word !== undefined && toStagePattern(word) === "*" ? word.rank : undefined;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { hashLength } from "../fleet/short-hash.ts";
-import { changedFileOf } from "../git/landing.ts";
-import { type Trace, diffOf, hashesMax, traceAfter, traceOf, withoutHashes } from "./trace.ts";
+import { shortHashLength } from "../fleet/short-hash.ts";
+import { parseChangedFile } from "../git/landing.ts";
+import { type Trace, buildHashedDiff, traceHashesMax, updateTrace, createTrace, dropTraceHashes } from "./trace.ts";
 import { type UnconfirmedReason, explainUnconfirmed, unconfirmedReasons } from "./unconfirmed.ts";
 import { limits } from "../limits.ts";
 
@@ -10,18 +10,18 @@ type Change = string | readonly { path: string; oldPath?: string; patch: string 
 
 function diff(change: Change) {
   const files = typeof change === "string" ? [{ path: "a.yaml", patch: change }] : change;
-  return files && diffOf(files.map((it) => changedFileOf({ oldPath: it.path, ...it })));
+  return files && buildHashedDiff(files.map((it) => parseChangedFile({ oldPath: it.path, ...it })));
 }
 
 function traceThrough(trace: Trace, later: readonly Change[]): Trace {
   return later.reduce<Trace>(
     (it, change, index) =>
-      traceAfter(it, {
+      updateTrace(it, {
         diff: diff(change),
         direction: 1,
         name: `#${index + 2}`,
-        mayConcern: true,
-        own: traceOf(null),
+        mayAffectGitRepo: true,
+        ownTrace: createTrace(null),
         isNext: true,
       }),
     trace,
@@ -35,7 +35,7 @@ function after(trace: Trace, ...later: readonly Change[]): string {
 
 const bump = "@@ -1 +1 @@\n-tag: 1\n+tag: 2";
 const back = "-tag: 2\n+tag: 1";
-const many = (sign: string) => Array.from({ length: hashesMax + 1 }, (_, index) => `${sign}line ${index}`).join("\n");
+const many = (sign: string) => Array.from({ length: traceHashesMax + 1 }, (_, index) => `${sign}line ${index}`).join("\n");
 const binary = [{ path: "logo.png", patch: null }];
 
 test.each<[string, Change, readonly Change[], string]>([
@@ -59,14 +59,20 @@ test.each<[string, Change, readonly Change[], string]>([
   ["it cannot be read itself, and nothing follows", null, [], "whole"],
   ["it cannot be read itself, and something follows", null, [bump], "unknown by #2"],
 ])("what is left of a change if %s", (_name, change, later, expected) => {
-  expect(after(traceOf(diff(change)), ...later)).toBe(expected);
+  expect(after(createTrace(diff(change)), ...later)).toBe(expected);
 });
 
 test("a change without hashes stays whole only until something may concern it", () => {
-  const trace = withoutHashes(traceOf(diff(bump)));
+  const trace = dropTraceHashes(createTrace(diff(bump)));
   expect(
-    traceAfter(trace, { diff: diff("+more"), direction: 1, name: "#2", mayConcern: false, own: traceOf(null), isNext: true })
-      .content,
+    updateTrace(trace, {
+      diff: diff("+more"),
+      direction: 1,
+      name: "#2",
+      mayAffectGitRepo: false,
+      ownTrace: createTrace(null),
+      isNext: true,
+    }).content,
   ).toBe("whole");
   expect(after(trace, "+more")).toBe("unknown by #2");
 });
@@ -82,14 +88,14 @@ test.each([
     diff: diff(patch),
     direction: 1,
     name: "#2",
-    mayConcern: true,
-    own: traceOf(diff(patch)),
+    mayAffectGitRepo: true,
+    ownTrace: createTrace(diff(patch)),
     isNext: true,
   } as const;
-  const { hashes, spans = "", content, loss } = traceAfter(traceOf(diff("@@ -3 +3 @@\n-  size: 1\n+  size: 2")), later);
+  const { hashes, ranges = "", content, loss } = updateTrace(createTrace(diff("@@ -3 +3 @@\n-  size: 1\n+  size: 2")), later);
   const counts = hashes.split(" ").map((it) => it.split(","));
   const leftOf = (made: string) => counts.find((it) => it[1] === made)?.at(-1);
-  expect([leftOf("-1"), leftOf("1"), spans.slice(hashLength), content, loss].filter(Boolean).join(" ")).toBe(expected);
+  expect([leftOf("-1"), leftOf("1"), ranges.slice(shortHashLength), content, loss].filter(Boolean).join(" ")).toBe(expected);
 });
 
 test.each<[string, Change, readonly Change[], UnconfirmedReason | undefined]>([
@@ -98,7 +104,7 @@ test.each<[string, Change, readonly Change[], UnconfirmedReason | undefined]>([
   ["it cannot be read itself", null, [bump], "notTraced"],
   ["it is whole again", `${bump}\n+size: 2`, [`${back}\n-size: 2`, bump, "+size: 2"], undefined],
 ])("a trace keeps the first reason for which it is unknown, if %s", (_name, change, later, expected) => {
-  expect(traceThrough(traceOf(diff(change)), later).unknownReason).toBe(expected);
+  expect(traceThrough(createTrace(diff(change)), later).unknownReason).toBe(expected);
 });
 
 test.each([...unconfirmedReasons, undefined])("the explanation of %s fits into a commit status", (reason) => {

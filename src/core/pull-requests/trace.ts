@@ -1,6 +1,6 @@
-import { hashLength, shortHash } from "../fleet/short-hash.ts";
-import { type Block, type ChangedFile, addCount } from "../git/landing.ts";
-import { type Blocks, type Meeting, meetingOf, spansOf } from "./spans.ts";
+import { shortHashLength, toShortHash } from "../fleet/short-hash.ts";
+import { type DiffBlock, type ChangedFile, addCount } from "../git/landing.ts";
+import { type BlocksByFile, type RangeOverlap, compareLineRanges, encodeLineRanges } from "./line-ranges.ts";
 import type { UnconfirmedReason } from "./unconfirmed.ts";
 
 // A trace says whether a change is still there. It is found from diffs and not from commit messages, because most changes are
@@ -17,9 +17,9 @@ export interface Trace {
   /** The last landing that took something from the change, or the landing that undid it: "#14", or a short SHA. */
   readonly changedBy?: string | undefined;
   /** How `changedBy` took lines from the change. Absent if no line was seen to go. */
-  readonly loss?: (typeof losses)[number] | undefined;
-  /** The line numbers of the change (spans.ts). Absent if they are not known. */
-  readonly spans?: string | undefined;
+  readonly loss?: (typeof lossKinds)[number] | undefined;
+  /** The line numbers of the change (line-ranges.ts). Absent if they are not known. */
+  readonly ranges?: string | undefined;
 }
 
 /**
@@ -28,55 +28,56 @@ export interface Trace {
  * - bump: later landings have only set newer versions.
  * - edit: anything else.
  */
-export const losses = ["inverse", "overwrite", "bump", "edit"] as const;
+export const lossKinds = ["inverse", "overwrite", "bump", "edit"] as const;
 
 /** A landing's diff, in which every path and every line is replaced by its hash. */
-export interface Diff {
+export interface HashedDiff {
   /** By the hashes of a file and a line: how often the line was added (above 0) or removed (below 0). */
   readonly lines: ReadonlyMap<string, number>;
   /** The hashes of the changed files' paths. */
   readonly files: ReadonlySet<string>;
-  /** All files in which the diff can affect a trace. After `diffWithout`, these can be more than `files`. */
-  readonly reach: readonly string[];
+  /** All files in which the diff can affect a trace. After `subtractDiffs`, these can be more than `files`. */
+  readonly affectedFiles: readonly string[];
   /** The files whose change `lines` cannot show: they are binary, too large, moved, or only reordered. */
-  readonly opaque: ReadonlySet<string>;
-  readonly blocks: Blocks;
+  readonly opaqueFiles: ReadonlySet<string>;
+  readonly blocks: BlocksByFile;
   /** The files in which the diff only sets versions. */
-  readonly bumped: ReadonlySet<string>;
+  readonly bumpedFiles: ReadonlySet<string>;
   /** True if the diff removes more lines than `lines` shows, because it also adds equal lines. */
   readonly movesLines: boolean;
 }
 
 /**
- * The hash of a line that a change added (`made` above 0) or removed (below 0). `left` begins as `made`, and later diffs add
- * their counts to it. A key that is only a path's hash means the whole file, and any later change of that file sets `left` to 0.
+ * The hash of a line that a change added (`delta` above 0) or removed (below 0). `remaining` begins as `delta`, and later diffs
+ * add their counts to it. A key that is only a path's hash means the whole file, and any later change of that file sets
+ * `remaining` to 0.
  */
 interface CountedHash {
   readonly key: string;
-  readonly made: number;
-  readonly left: number;
+  readonly delta: number;
+  readonly remaining: number;
 }
 
 /** A change with more lines is traced by a sample of its lines, and by its files as wholes. */
-export const hashesMax = 32;
-/** The key that means all files at once. Once its `left` is 0, the change can never be found whole again. */
-const everyFile = "*";
-const doubt: CountedHash = { key: everyFile, made: 1, left: 0 };
+export const traceHashesMax = 32;
+/** The key that means all files at once. Once its `remaining` is 0, the change can never be found whole again. */
+const allFilesKey = "*";
+const unknownMarker: CountedHash = { key: allFilesKey, delta: 1, remaining: 0 };
 
-export function diffOf(changed: readonly ChangedFile[]): Diff {
-  const [lines, files, opaque] = [new Map<string, number>(), new Set<string>(), new Set<string>()];
-  const [blocks, bumped] = [new Map<string, readonly Block[] | null>(), new Set<string>()];
+export function buildHashedDiff(changed: readonly ChangedFile[]): HashedDiff {
+  const [lines, files, opaqueFiles] = [new Map<string, number>(), new Set<string>(), new Set<string>()];
+  const [blocks, bumpedFiles] = [new Map<string, readonly DiffBlock[] | null>(), new Set<string>()];
   for (const it of changed) {
-    const [file, oldFile] = [shortHash(it.path), shortHash(it.oldPath)];
-    const own = Object.entries(it.lines);
-    for (const [line, count] of own) addCount(lines, file + line, count);
-    const known = files.has(file) || file !== oldFile ? null : (it.blocks ?? null);
-    blocks.set(file, known).set(oldFile, known);
-    if (it.isBump === true) bumped.add(file);
+    const [file, oldFile] = [toShortHash(it.path), toShortHash(it.oldPath)];
+    const lineCounts = Object.entries(it.lines);
+    for (const [line, count] of lineCounts) addCount(lines, file + line, count);
+    const knownBlocks = files.has(file) || file !== oldFile ? null : (it.blocks ?? null);
+    blocks.set(file, knownBlocks).set(oldFile, knownBlocks);
+    if (it.isBump === true) bumpedFiles.add(file);
     files.add(file).add(oldFile);
-    if (own.length === 0 || file !== oldFile) opaque.add(file).add(oldFile);
+    if (lineCounts.length === 0 || file !== oldFile) opaqueFiles.add(file).add(oldFile);
   }
-  return { lines, files, opaque, blocks, bumped, reach: [...files], movesLines: changed.some(movesLines) };
+  return { lines, files, opaqueFiles, blocks, bumpedFiles, affectedFiles: [...files], movesLines: changed.some(movesLines) };
 }
 
 function movesLines({ lines, blocks = [] }: ChangedFile): boolean {
@@ -85,207 +86,217 @@ function movesLines({ lines, blocks = [] }: ChangedFile): boolean {
 }
 
 /** `diff` minus the diffs in `parts`. */
-export function diffWithout(diff: Diff, parts: readonly Diff[]): Diff {
+export function subtractDiffs(diff: HashedDiff, parts: readonly HashedDiff[]): HashedDiff {
   if (parts.length === 0) return diff;
   const lines = new Map(diff.lines);
   for (const part of parts) for (const [key, count] of part.lines) addCount(lines, key, -count);
   const isOwn = (file: string) => parts.every((it) => !it.files.has(file));
-  const reach = [diff, ...parts].flatMap((it) => it.reach);
+  const affectedFiles = [diff, ...parts].flatMap((it) => it.affectedFiles);
   return {
     ...diff,
     lines,
     files: new Set([...diff.files].filter(isOwn)),
-    opaque: new Set([...diff.opaque].filter(isOwn)),
-    reach,
+    opaqueFiles: new Set([...diff.opaqueFiles].filter(isOwn)),
+    affectedFiles,
   };
 }
 
 /** The trace of a change in its own commit. `diff` is null if it is not known. */
-export function traceOf(diff: Diff | null, { isCarried } = { isCarried: false }): Trace {
-  if (diff === null) return withoutHashes({ hashes: "", content: "whole" });
+export function createTrace(diff: HashedDiff | null, { isCarried } = { isCarried: false }): Trace {
+  if (diff === null) return dropTraceHashes({ hashes: "", content: "whole" });
   // Sorting by the line's hash, without the file's hash, spreads the sample over all files.
   const byLine = ([one]: [string, number], [other]: [string, number]) =>
-    one.slice(hashLength) < other.slice(hashLength) ? -1 : 1;
-  const sample = [...diff.lines].sort(byLine).slice(0, hashesMax);
-  const files = [...(diff.lines.size > hashesMax ? diff.files : diff.opaque)];
-  const wholes = (files.length > hashesMax ? [everyFile] : files).map((it) => [it, 1] as const);
-  const hashes = textOf([...sample, ...wholes].map(([key, made]) => ({ key, made, left: made })));
-  return { hashes, content: "whole", spans: spansOf(diff.blocks, { isFollowed: !isCarried }) };
+    one.slice(shortHashLength) < other.slice(shortHashLength) ? -1 : 1;
+  const sample = [...diff.lines].sort(byLine).slice(0, traceHashesMax);
+  const files = [...(diff.lines.size > traceHashesMax ? diff.files : diff.opaqueFiles)];
+  const fileHashes = (files.length > traceHashesMax ? [allFilesKey] : files).map((it) => [it, 1] as const);
+  const hashes = formatHashes([...sample, ...fileHashes].map(([key, delta]) => ({ key, delta, remaining: delta })));
+  return { hashes, content: "whole", ranges: encodeLineRanges(diff.blocks, { isTracked: !isCarried }) };
 }
 
 export interface LaterChange {
   /** null if the landing's diff cannot be read. */
-  readonly diff: Diff | null;
+  readonly diff: HashedDiff | null;
   /** 1 if the landing arrives; -1 if Fleet moves to a commit without the landing. */
   readonly direction: 1 | -1;
   readonly name: string;
   /** False if all the landing's files plainly belong to something other than this GitRepo. */
-  readonly mayConcern: boolean;
+  readonly mayAffectGitRepo: boolean;
   /** The landing's own trace, which has only its files in the GitRepo. */
-  readonly own: Trace;
+  readonly ownTrace: Trace;
   /** False if the diff's line numbers are those of another branch, or Fleet goes back. */
   readonly isNext: boolean;
 }
 
 /** What is left of a change after a later landing. Returns `trace` itself if that landing leaves the change alone. */
-export function traceAfter(trace: Trace, later: LaterChange): Trace {
-  const { diff, direction, name, mayConcern } = later;
-  if (diff === null) return markUnknown(trace, "diffUnavailable");
-  if (!mayHit(trace, diff, mayConcern)) return trace;
-  const before = hashesIn(trace);
-  const meeting = meetingOf(trace.spans, diff.blocks, later.isNext);
-  const { spans, apart, isInPlace } = meeting;
+export function updateTrace(trace: Trace, later: LaterChange): Trace {
+  const { diff, direction, name, mayAffectGitRepo } = later;
+  if (diff === null) return markTraceUnknown(trace, "diffUnavailable");
+  if (!mayOverlap(trace, diff, mayAffectGitRepo)) return trace;
+  const before = parseHashes(trace);
+  const overlap = compareLineRanges(trace.ranges, diff.blocks, later.isNext);
+  const { ranges, untouchedFiles, touchesAllFiles } = overlap;
   // Equal lines in another place do not bring a change back.
-  if (trace.content === "undone" && trace.loss !== undefined && !meeting.mayRestore) return { ...trace, spans };
-  const isInverse = isInPlace && !hasSecondCopy(before, later) && isInverseOf(before, later);
-  const countFor = (hash: CountedHash) => {
-    const { key, left } = hash;
-    if (apart.has(fileOf(hash))) return 0;
-    const isWiped = isInverse || (key === everyFile ? mayConcern : diff.files.has(key));
-    return isWiped ? -left : direction * (diff.lines.get(key) ?? 0);
+  if (trace.content === "undone" && trace.loss !== undefined && !overlap.mayRestore) return { ...trace, ranges };
+  const isInverse = touchesAllFiles && !hasSecondCopy(before, later) && isInverseOf(before, later);
+  const getCountChange = (hash: CountedHash) => {
+    const { key, remaining } = hash;
+    if (untouchedFiles.has(getFileHash(hash))) return 0;
+    const isReset = isInverse || (key === allFilesKey ? mayAffectGitRepo : diff.files.has(key));
+    return isReset ? -remaining : direction * (diff.lines.get(key) ?? 0);
   };
-  const taken = trace.content === "undone" ? [] : before.filter((it) => countFor(it) * it.made < 0);
-  const hit = { trace, diff, meeting, taken };
-  const isUnreadable = isUncountedEdit(hit) || before.some((it) => diff.opaque.has(fileOf(it)) && !apart.has(fileOf(it)));
-  if (!isUnreadable && !isInverse && before.every((it) => countFor(it) === 0))
-    return spans === trace.spans ? trace : { ...trace, spans };
-  const hashes = before.map((it) => ({ ...it, left: it.left + countFor(it) }));
-  const after = traceWith(isUnreadable ? withDoubt(hashes) : hashes, {
+  const reverted = trace.content === "undone" ? [] : before.filter((it) => getCountChange(it) * it.delta < 0);
+  const match = { trace, diff, overlap, reverted };
+  const isUnreadable =
+    isUncountedEdit(match) || before.some((it) => diff.opaqueFiles.has(getFileHash(it)) && !untouchedFiles.has(getFileHash(it)));
+  if (!isUnreadable && !isInverse && before.every((it) => getCountChange(it) === 0))
+    return ranges === trace.ranges ? trace : { ...trace, ranges };
+  const hashes = before.map((it) => ({ ...it, remaining: it.remaining + getCountChange(it) }));
+  const after = rebuildTrace(isUnreadable ? addUnknownMarker(hashes) : hashes, {
     ...trace,
-    spans,
-    ...(taken.length > 0 && { changedBy: name }),
-    ...(takesLine(hit) && { changedBy: name, loss: lossOf(hit, hashes) }),
+    ranges,
+    ...(reverted.length > 0 && { changedBy: name }),
+    ...(revertsLine(match) && { changedBy: name, loss: classifyLoss(match, hashes) }),
     ...(isInverse && { loss: "inverse" }),
   });
-  const isTraced = isUnreadable || before.every((it) => it.key !== everyFile);
-  return withReason(after, trace, isTraced ? "linesChanged" : "notTraced");
+  const isTraced = isUnreadable || before.every((it) => it.key !== allFilesKey);
+  return keepFirstReason(after, trace, isTraced ? "linesChanged" : "notTraced");
 }
 
 /** A quick test that does not parse the hashes. Most landings are for other files, and must cost little. */
-function mayHit({ hashes }: Trace, diff: Diff, mayConcern: boolean): boolean {
-  return (mayConcern && hashes.includes(everyFile)) || diff.reach.some((it) => hashes.includes(it));
+function mayOverlap({ hashes }: Trace, diff: HashedDiff, mayAffectGitRepo: boolean): boolean {
+  return (mayAffectGitRepo && hashes.includes(allFilesKey)) || diff.affectedFiles.some((it) => hashes.includes(it));
 }
 
 /** A promotion can list a change that is here already. A revert in the same promotion then takes back only that second copy. */
 function hasSecondCopy(hashes: readonly CountedHash[], { isNext }: LaterChange): boolean {
-  return !isNext && hashes.every((it) => it.left / it.made > 1);
+  return !isNext && hashes.every((it) => it.remaining / it.delta > 1);
 }
 
 /** A later diff that touches the files of a traced change. */
-interface Hit {
+interface DiffOverlap {
   readonly trace: Trace;
-  readonly diff: Diff;
-  readonly meeting: Meeting;
+  readonly diff: HashedDiff;
+  readonly overlap: RangeOverlap;
   /** The hashes of the trace that the diff takes back. */
-  readonly taken: readonly CountedHash[];
+  readonly reverted: readonly CountedHash[];
 }
 
-function takesLine(hit: Hit): boolean {
-  return isUncountedEdit(hit) || removesOwnLine(hit) || hit.taken.some(isLine);
+function revertsLine(match: DiffOverlap): boolean {
+  return isUncountedEdit(match) || removesOwnLine(match) || match.reverted.some(isLine);
 }
 
 /** True if only line numbers show the edit: the diff moves an equal line elsewhere, or sets a removed key to another value. */
-function isUncountedEdit(hit: Hit): boolean {
-  const { trace, meeting, taken } = hit;
-  return (removesOwnLine(hit) || (meeting.fillsGap && trace.content === "whole")) && taken.length === 0;
+function isUncountedEdit(match: DiffOverlap): boolean {
+  const { trace, overlap, reverted } = match;
+  return (removesOwnLine(match) || (overlap.fillsGap && trace.content === "whole")) && reverted.length === 0;
 }
 
 /** Line numbers alone do not prove the removal, because a span also covers lines that other changes have inserted into it. */
-function removesOwnLine({ trace, diff, meeting, taken }: Hit): boolean {
-  return meeting.removesLine && trace.content === "whole" && (taken.length > 0 || diff.movesLines);
+function removesOwnLine({ trace, diff, overlap, reverted }: DiffOverlap): boolean {
+  return overlap.removesLine && trace.content === "whole" && (reverted.length > 0 || diff.movesLines);
 }
 
-/** How the diff took lines from the change (see `losses`). `after` are the change's hashes with the diff counted in. */
-function lossOf({ trace, diff, meeting, taken }: Hit, after: readonly CountedHash[]): Trace["loss"] {
-  if (meeting.replacesLine && after.every((it) => it.made > 0) && contentOf(after) === "undone") return "overwrite";
-  const isBump = trace.loss !== "edit" && taken.length > 0 && taken.every((it) => diff.bumped.has(fileOf(it)));
+/** How the diff took lines from the change (see `lossKinds`). `after` are the change's hashes with the diff counted in. */
+function classifyLoss({ trace, diff, overlap, reverted }: DiffOverlap, after: readonly CountedHash[]): Trace["loss"] {
+  if (overlap.replacesLine && after.every((it) => it.delta > 0) && classifyContent(after) === "undone") return "overwrite";
+  const isBump = trace.loss !== "edit" && reverted.length > 0 && reverted.every((it) => diff.bumpedFiles.has(getFileHash(it)));
   return isBump ? "bump" : "edit";
 }
 
 /** True if the later change is the exact inverse. This also works for large changes: both have the same sample and files. */
-function isInverseOf(hashes: readonly CountedHash[], { own, direction }: LaterChange): boolean {
-  const [mine = [], theirs = []] = [hashes, hashesIn(own)].map((all) => all.filter((it) => it.key !== everyFile));
-  const isTakenBack = (hash: CountedHash) =>
-    theirs.some((it) => it.key === hash.key && (!isLine(it) || direction * it.made === -hash.made));
-  return mine.some(isLine) && mine.length === theirs.length && mine.every(isTakenBack);
+function isInverseOf(hashes: readonly CountedHash[], { ownTrace, direction }: LaterChange): boolean {
+  const [mine = [], theirs = []] = [hashes, parseHashes(ownTrace)].map((all) => all.filter((it) => it.key !== allFilesKey));
+  const isReverted = (hash: CountedHash) =>
+    theirs.some((it) => it.key === hash.key && (!isLine(it) || direction * it.delta === -hash.delta));
+  return mine.some(isLine) && mine.length === theirs.length && mine.every(isReverted);
 }
 
 /** True if none of the lines that the change added is left. */
 export function isOverwritten(trace: Trace): boolean {
-  const added = hashesIn(trace).filter((it) => isLine(it) && it.made > 0);
-  return added.length > 0 && added.every((it) => it.left <= 0);
+  const added = parseHashes(trace).filter((it) => isLine(it) && it.delta > 0);
+  return added.length > 0 && added.every((it) => it.remaining <= 0);
 }
 
 /** The trace of a change that unknown diffs may have touched. Its content is "unknown", unless it was undone already. */
-export function markUnknown(trace: Trace, reason: UnconfirmedReason | undefined): Trace {
+export function markTraceUnknown(trace: Trace, reason: UnconfirmedReason | undefined): Trace {
   const content = trace.content === "undone" ? "undone" : "unknown";
-  return withReason({ ...trace, spans: undefined, hashes: textOf([doubt]), content }, trace, reason);
+  return keepFirstReason({ ...trace, ranges: undefined, hashes: formatHashes([unknownMarker]), content }, trace, reason);
 }
 
 /** A trace keeps the reason for which it first became unknown. */
-function withReason(after: Trace, before: Trace, reason: UnconfirmedReason | undefined): Trace {
+function keepFirstReason(after: Trace, before: Trace, reason: UnconfirmedReason | undefined): Trace {
   const first = before.content === "unknown" ? before.unknownReason : reason;
   return { ...after, unknownReason: after.content === "unknown" ? first : undefined };
 }
 
 /** Drops the hashes to save space. `content` stays as it is until the next landing that may concern the GitRepo. */
-export function withoutHashes(trace: Trace): Trace {
+export function dropTraceHashes(trace: Trace): Trace {
   return trace.content === "unknown"
-    ? markUnknown(trace, undefined)
-    : { ...trace, unknownReason: undefined, spans: undefined, hashes: textOf([{ key: everyFile, made: 1, left: 1 }]) };
+    ? markTraceUnknown(trace, undefined)
+    : {
+        ...trace,
+        unknownReason: undefined,
+        ranges: undefined,
+        hashes: formatHashes([{ key: allFilesKey, delta: 1, remaining: 1 }]),
+      };
 }
 
 /** The keys of the lines that the change added or removed, with the count of each. */
-export function linesOf(trace: Trace): readonly Pick<CountedHash, "key" | "made">[] {
-  return hashesIn(trace).filter(isLine);
+export function listTracedLines(trace: Trace): readonly Pick<CountedHash, "key" | "delta">[] {
+  return parseHashes(trace).filter(isLine);
 }
 
-export function hasFile(trace: Trace, path: string): boolean {
-  return hashesIn(trace).some((it) => fileOf(it) === shortHash(path));
+export function isFileTraced(trace: Trace, path: string): boolean {
+  return parseHashes(trace).some((it) => getFileHash(it) === toShortHash(path));
 }
 
-export function countHashes({ hashes }: Trace): number {
+export function countTraceHashes({ hashes }: Trace): number {
   return hashes.split(" ").length;
 }
 
-function traceWith(hashes: readonly CountedHash[], before: Trace): Trace {
-  const found = contentOf(hashes);
-  if (found === "whole") return { hashes: textOf(hashes), content: found, spans: before.spans };
+function rebuildTrace(hashes: readonly CountedHash[], before: Trace): Trace {
+  const found = classifyContent(hashes);
+  if (found === "whole") return { hashes: formatHashes(hashes), content: found, ranges: before.ranges };
   if (found === "undone" || before.content === "whole" || before.content === "partial")
-    return { ...before, hashes: textOf(hashes), content: found };
+    return { ...before, hashes: formatHashes(hashes), content: found };
   // A change that was undone counts again only if its own lines come back. A newer value in their place does not count.
-  const isPartlyBack = hashes.some((it) => isLine(it) && it.made > 0 && it.left > 0);
-  return { ...before, hashes: textOf(hashes), content: isPartlyBack ? "unknown" : before.content };
+  const isPartlyBack = hashes.some((it) => isLine(it) && it.delta > 0 && it.remaining > 0);
+  return { ...before, hashes: formatHashes(hashes), content: isPartlyBack ? "unknown" : before.content };
 }
 
-function contentOf(hashes: readonly CountedHash[]): Trace["content"] {
+function classifyContent(hashes: readonly CountedHash[]): Trace["content"] {
   const lines = hashes.filter(isLine);
-  if (lines.length > 0 && lines.every(({ made, left }) => left / made <= 0)) return "undone";
-  if (hashes.every(({ made, left }) => left / made >= 1)) return "whole";
-  return lines.length === 0 || hashes.some(({ key, left }) => key === everyFile && left === 0) ? "unknown" : "partial";
+  if (lines.length > 0 && lines.every(({ delta, remaining }) => remaining / delta <= 0)) return "undone";
+  if (hashes.every(({ delta, remaining }) => remaining / delta >= 1)) return "whole";
+  return lines.length === 0 || hashes.some(({ key, remaining }) => key === allFilesKey && remaining === 0)
+    ? "unknown"
+    : "partial";
 }
 
-function withDoubt(hashes: readonly CountedHash[]): readonly CountedHash[] {
-  return [...hashes.filter(({ key }) => key !== everyFile), doubt];
+function addUnknownMarker(hashes: readonly CountedHash[]): readonly CountedHash[] {
+  return [...hashes.filter(({ key }) => key !== allFilesKey), unknownMarker];
 }
 
-function fileOf({ key }: CountedHash): string {
-  return key.slice(0, hashLength);
+function getFileHash({ key }: CountedHash): string {
+  return key.slice(0, shortHashLength);
 }
 
 function isLine({ key }: CountedHash): boolean {
-  return key.length > hashLength;
+  return key.length > shortHashLength;
 }
 
 /** `KEY,MADE` for each hash, and `KEY,MADE,LEFT` once the two differ. */
-function textOf(hashes: readonly CountedHash[]): string {
-  return hashes.map(({ key, made, left }) => (left === made ? `${key},${made}` : `${key},${made},${left}`)).join(" ");
+function formatHashes(hashes: readonly CountedHash[]): string {
+  return hashes
+    .map(({ key, delta, remaining }) => (remaining === delta ? `${key},${delta}` : `${key},${delta},${remaining}`))
+    .join(" ");
 }
 
-function hashesIn({ hashes }: Trace): readonly CountedHash[] {
+function parseHashes({ hashes }: Trace): readonly CountedHash[] {
   if (hashes === "") return [];
   return hashes.split(" ").map((text) => {
-    const [key = "", made, left = made] = text.split(",");
-    return { key, made: Number(made), left: Number(left) };
+    const [key = "", delta, remaining = delta] = text.split(",");
+    return { key, delta: Number(delta), remaining: Number(remaining) };
   });
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import type { GitValues } from "../fleet/helm-values.ts";
-import { type Landing, changedFileOf } from "../git/landing.ts";
-import { tagsAfterSuccess } from "./bundle-tags.ts";
-import { type ValueTags, tagsAfterMove } from "./value-tags.ts";
+import type { GitValuesScope } from "../fleet/helm-values.ts";
+import { type Landing, parseChangedFile } from "../git/landing.ts";
+import { recordDeployedTags } from "./bundle-tags.ts";
+import { type ValueTags, accumulateTagEdits } from "./value-tags.ts";
 
 const bump = (from: number, to: number, name = "web") =>
   `   image:\n     repository: ${name}\n-    tag: v${from}\n+    tag: v${to}\n`;
@@ -13,11 +13,11 @@ function landing(patch: string | null, path = "app/fleet.yaml"): Landing {
     commit: "",
     pullRequest: null,
     carries: [],
-    files: patch === null ? null : [changedFileOf({ path, oldPath: path, patch })],
+    files: patch === null ? null : [parseChangedFile({ path, oldPath: path, patch })],
   };
 }
 
-function target(optionIds: string, from: GitValues) {
+function target(optionIds: string, from: GitValuesScope) {
   const facts = { name: "shop-app", revision: "" };
   const bundle = { facts, isOnTarget: true, isChanged: true, isApplied: true, values: { from, optionIds: optionIds.split(" ") } };
   return { gitRepo: { name: "shop" }, targetBundles: { byName: new Map([[facts.name, bundle]]), isComplete: true } };
@@ -26,14 +26,14 @@ function target(optionIds: string, from: GitValues) {
 type Step = readonly [optionIds: string, gained: readonly Landing[], lost?: readonly Landing[]];
 
 /** The target's two clusters begin with the options a and b. Each step is a commit that succeeds. */
-function tagsAfter(steps: readonly Step[], from: GitValues): string {
+function tagsAfter(steps: readonly Step[], from: GitValuesScope): string {
   const after = steps.reduce<ValueTags | undefined>(
     (tags, [optionIds, gained, lost = []]) =>
-      tagsAfterSuccess(
-        tagsAfterMove(tags, { gained, lost, isExact: true }, () => "inside"),
+      recordDeployedTags(
+        accumulateTagEdits(tags, { gained, lost, isExact: true }, () => "inside"),
         target(optionIds, from),
       ),
-    tagsAfterSuccess(undefined, target("a b", from)),
+    recordDeployedTags(undefined, target("a b", from)),
   );
   return (after?.ran?.[0]?.tags ?? []).map((it) => `${it.name}:${it.version}`).join(" ");
 }

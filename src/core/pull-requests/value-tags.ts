@@ -1,8 +1,8 @@
 import { type Version, isSameVersion, versionsMax } from "../fleet/version.ts";
-import { type ChangedFile, type Landing, type LandingsBetween, mayHoldValues } from "../git/landing.ts";
+import { type ChangedFile, type Landing, type LandingsDelta, mayHoldValues } from "../git/landing.ts";
 import type { TagEdits } from "../git/tag-edits.ts";
-import { type Placing, folderOf, isFleetYaml, mayConcern } from "./folders.ts";
-import type { Part } from "../verdict/stage.ts";
+import { type FileLocator, getParentFolder, isFleetYaml, mayAffectGitRepo } from "./folders.ts";
+import type { BundlePart } from "../verdict/stage.ts";
 
 /*
  * Fleet keeps the Helm values of fleet.yaml in a Secret, so an image's tag in them is seen only in the diff that sets it. This file
@@ -13,62 +13,66 @@ export interface ValueTags {
   /** The target's tags at the last success before the ledger's commit. */
   readonly before: readonly BundleTags[];
   /** The sum of the diffs since then. */
-  readonly edits: Edits;
+  readonly edits: ValueEdits;
   /** The target's tags at the success of the ledger's commit. Absent until then. */
   readonly ran?: readonly BundleTags[] | undefined;
 }
 
-export interface BundleTags extends Tagged {
+export interface BundleTags extends TaggedOptions {
   readonly name: string;
   /** One for each of `BundleFacts.parts`. `tags` then has the tags that all of them have. */
-  readonly parts?: readonly (Part & Tagged)[] | undefined;
+  readonly parts?: readonly (BundlePart & TaggedOptions)[] | undefined;
 }
 
-export interface Tagged {
+export interface TaggedOptions {
   /** See `TargetBundle.values`. */
   readonly optionIds: readonly string[];
   readonly tags: readonly Version[];
 }
 
-export interface Edits {
-  readonly removed: readonly PlacedTag[];
-  readonly added: readonly PlacedTag[];
+export interface ValueEdits {
+  readonly removed: readonly LocatedTag[];
+  readonly added: readonly LocatedTag[];
   readonly others: TagEdits["others"];
 }
 
-export interface PlacedTag extends Version {
+export interface LocatedTag extends Version {
   /** Set if the tag is in a fleet.yaml: the folder of that file. */
   readonly folder?: string | undefined;
   /** Set if the tag is in any other file: its path. */
   readonly file?: string | undefined;
 }
 
-export const noEdits: Edits = { removed: [], added: [], others: "none" };
-const unclear: Edits = { ...noEdits, others: "unclear" };
+export const noValueEdits: ValueEdits = { removed: [], added: [], others: "none" };
+const unclearEdits: ValueEdits = { ...noValueEdits, others: "unclear" };
 
 /** Adds the tag edits of the landings between the ledger's commit and another commit. */
-export function tagsAfterMove(tags: ValueTags | undefined, way: LandingsBetween, place: Placing): ValueTags | undefined {
+export function accumulateTagEdits(
+  tags: ValueTags | undefined,
+  delta: LandingsDelta,
+  locate: FileLocator,
+): ValueTags | undefined {
   if (tags === undefined) return undefined;
-  const { before, edits } = tags.ran === undefined ? tags : { before: tags.ran, edits: noEdits };
-  const { gained, lost, between, isExact } = way;
+  const { before, edits } = tags.ran === undefined ? tags : { before: tags.ran, edits: noValueEdits };
+  const { gained, lost, between, isExact } = delta;
   if (!isExact || between !== undefined || [...gained, ...lost].some((it) => it.files === null))
-    return { before, edits: unclear };
-  const maySetTags = (it: ChangedFile) => mayHoldValues(it) && mayConcern(place(it));
-  const of = (landings: readonly Landing[]) =>
+    return { before, edits: unclearEdits };
+  const maySetTags = (it: ChangedFile) => mayHoldValues(it) && mayAffectGitRepo(locate(it));
+  const collectEdits = (landings: readonly Landing[]) =>
     landings
       .flatMap((it) => it.files ?? [])
       .filter(maySetTags)
-      .map(editsOf);
-  const undone = of(lost).map((it) => ({ ...it, removed: it.added, added: it.removed }));
-  return { before, edits: [...undone.reverse(), ...of(gained)].reduce(sum, edits) };
+      .map(readFileEdits);
+  const undone = collectEdits(lost).map((it) => ({ ...it, removed: it.added, added: it.removed }));
+  return { before, edits: [...undone.reverse(), ...collectEdits(gained)].reduce(mergeEdits, edits) };
 }
 
-function editsOf({ path, tags = { ...noEdits, others: "harmless" } }: ChangedFile): Edits {
-  const placed = (it: Version) => (isFleetYaml(path) ? { ...it, folder: folderOf(path) } : { ...it, file: path });
-  return { removed: tags.removed.map(placed), added: tags.added.map(placed), others: tags.others };
+function readFileEdits({ path, tags = { ...noValueEdits, others: "harmless" } }: ChangedFile): ValueEdits {
+  const addLocation = (it: Version) => (isFleetYaml(path) ? { ...it, folder: getParentFolder(path) } : { ...it, file: path });
+  return { removed: tags.removed.map(addLocation), added: tags.added.map(addLocation), others: tags.others };
 }
 
-function sum(earlier: Edits, later: Edits): Edits {
+function mergeEdits(earlier: ValueEdits, later: ValueEdits): ValueEdits {
   const added = [...earlier.added];
   const removed = [...earlier.removed];
   for (const tag of later.removed) {
@@ -81,6 +85,6 @@ function sum(earlier: Edits, later: Edits): Edits {
   // An added line and an equal removed line have cancelled out, but they may belong to different stages. With "harmless", the
   // remaining tags count only where all clusters have the same values (`isShared` in bundle-tags.ts).
   if (removed.length < earlier.removed.length + later.removed.length) others.add("harmless");
-  if (others.has("unclear") || added.length + removed.length > 2 * versionsMax) return unclear;
+  if (others.has("unclear") || added.length + removed.length > 2 * versionsMax) return unclearEdits;
   return { removed, added, others: others.has("harmless") ? "harmless" : "none" };
 }

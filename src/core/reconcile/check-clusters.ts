@@ -1,13 +1,18 @@
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
-import { withEarlierCheckins } from "../fleet/checkins.ts";
+import { mergeEarlierCheckins } from "../fleet/checkins.ts";
 import type { ClusterRecord, FleetRecord, RecordChange } from "../fleet/record.ts";
-import { findingApps, stageOfCluster } from "../reports/events/cluster-apps.ts";
-import { reportClusters } from "../reports/events/cluster-news.ts";
-import { type Hearing, allowedSilences, hearingsOf, togetherMs } from "../reports/events/silences.ts";
-import { type ClusterSeries, touchClusters } from "../state/cluster-watch.ts";
+import { createClusterAppFinder, getClusterStage } from "../reports/events/cluster-apps.ts";
+import { reportClusters } from "../reports/events/cluster-events.ts";
+import {
+  type ClusterLiveness,
+  findAllowedOffline,
+  evaluateWorkspaceLiveness,
+  getOutageWindowMs,
+} from "../reports/events/liveness.ts";
+import { type ClusterSeries, scheduleClusterCheck } from "../state/cluster-watch.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { clustersWake } from "../state/watched.ts";
-import { Alarm } from "../verdict/alarm.ts";
+import { clustersWakeKey } from "../state/watched.ts";
+import { WakeTimer } from "../verdict/wake-timer.ts";
 
 interface ClusterChange {
   readonly before: FleetRecord | undefined;
@@ -17,16 +22,17 @@ interface ClusterChange {
 }
 
 /** Notes a check-in or a deletion. Call this before the inventory gets the change. A routine check-in costs O(1). */
-export function noteClusterChange(state: CoreState, { before, change, isRoutine }: ClusterChange, now: number): void {
+export function recordClusterChange(state: CoreState, { before, change, isRoutine }: ClusterChange, now: number): void {
   const { clusterWatch } = state;
-  if (!isRoutine || clusterWatch.late.has(before?.uid ?? "")) touchClusters(state);
+  if (!isRoutine || clusterWatch.late.has(before?.uid ?? "")) scheduleClusterCheck(state);
   if (before?.kind !== "Cluster" || state.delivery.shard !== "") return;
   const known = state.inventory.cluster(before.namespace, before.name) ?? before;
-  const after = change.kind === "put" && change.record.kind === "Cluster" ? withEarlierCheckins(change.record, known) : undefined;
+  const after =
+    change.kind === "put" && change.record.kind === "Cluster" ? mergeEarlierCheckins(change.record, known) : undefined;
   if (after === undefined || after.lastSeenMs < known.lastSeenMs) clusterWatch.heardMs.delete(before.uid);
   else if (after.lastSeenMs > known.lastSeenMs) clusterWatch.heardMs.set(before.uid, now);
   if (state.isSynced && isRegistered(before) && !(after && isRegistered(after)))
-    clusterWatch.departures.push({ cluster: before, apps: findingApps(state, now)(before) });
+    clusterWatch.departures.push({ cluster: before, apps: createClusterAppFinder(state, now)(before) });
 }
 
 function isRegistered({ deleting }: ClusterRecord): boolean {
@@ -37,32 +43,34 @@ function isRegistered({ deleting }: ClusterRecord): boolean {
 export function checkClusters(state: CoreState, now: number): DeliveryEffect[] {
   const { clusterWatch, inventory, watched } = state;
   if (clusterWatch.dueMs > now) return [];
-  const alarms = { alarm: new Alarm(now), watched: new Alarm(watched.span.untilMs) };
+  const timers = { timer: new WakeTimer(now), watched: new WakeTimer(watched.interval.untilMs) };
   const byNamespace = Map.groupBy([...inventory.clusters()].filter(isRegistered), (it) => it.namespace);
-  const workspaces = new Map([...byNamespace].map(([namespace, own]) => [namespace, hearingsOf(state, own, alarms)]));
+  const workspaces = new Map(
+    [...byNamespace].map(([namespace, own]) => [namespace, evaluateWorkspaceLiveness(state, own, timers)]),
+  );
   const all = [...workspaces.values()].flat();
-  clusterWatch.lookedMs = now;
-  clusterWatch.dueMs = alarms.alarm.nextMs;
+  clusterWatch.checkedMs = now;
+  clusterWatch.dueMs = timers.timer.nextMs;
   clusterWatch.late = new Set(all.flatMap((it) => (it.state === "heard" ? [] : it.cluster.uid)));
-  if (alarms.watched.nextMs === Infinity) watched.wakes.delete(clustersWake);
-  else watched.wakes.set(clustersWake, alarms.watched.nextMs);
+  if (timers.watched.nextMs === Infinity) watched.wakes.delete(clustersWakeKey);
+  else watched.wakes.set(clustersWakeKey, timers.watched.nextMs);
   if (state.failingApps !== undefined) {
-    const series = [...workspaces.values()].flatMap((it) => seriesOf(state, it, now));
+    const series = [...workspaces.values()].flatMap((it) => buildClusterSeries(state, it, now));
     clusterWatch.gauge = { series, isComplete: series.length === all.length };
   }
   return reportClusters(state, { workspaces, departures: clusterWatch.departures.splice(0) }, now);
 }
 
-function seriesOf(state: CoreState, hearings: readonly Hearing[], now: number): readonly ClusterSeries[] {
-  const allowed = allowedSilences(state, { hearings }, now);
-  const silent = hearings.filter((it) => it.state === "silent" && !allowed.has(it));
-  const outages = new Map<Hearing, number>();
+function buildClusterSeries(state: CoreState, statuses: readonly ClusterLiveness[], now: number): readonly ClusterSeries[] {
+  const allowed = findAllowedOffline(state, { statuses }, now);
+  const offline = statuses.filter((it) => it.state === "silent" && !allowed.has(it));
+  const outages = new Map<ClusterLiveness, number>();
   let outageMs = -Infinity;
-  for (const it of silent.toSorted((one, other) => one.heardMs - other.heardMs)) {
-    if (it.heardMs > outageMs + togetherMs(it.cluster)) outageMs = it.heardMs;
+  for (const it of offline.toSorted((one, other) => one.heardMs - other.heardMs)) {
+    if (it.heardMs > outageMs + getOutageWindowMs(it.cluster)) outageMs = it.heardMs;
     outages.set(it, outageMs);
   }
-  return hearings
+  return statuses
     .filter((it) => it.state !== "unproven" && it.state !== "redeployed")
-    .map((it) => ({ cluster: it.cluster, stage: stageOfCluster(state, it.cluster), outageMs: outages.get(it) }));
+    .map((it) => ({ cluster: it.cluster, stage: getClusterStage(state, it.cluster), outageMs: outages.get(it) }));
 }

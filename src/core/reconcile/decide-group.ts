@@ -1,18 +1,18 @@
 import type { CoreEffect } from "../state/core-effect.ts";
 import type { CoreState } from "../state/core-state.ts";
-import type { Knowledge } from "../state/knowledge.ts";
-import { knowledgeOf } from "../state/knowledge-of.ts";
-import { type StreamState, streamKey } from "../delivery/stream/stream.ts";
-import { withdraw } from "../delivery/stream/withdraw.ts";
+import type { CommitGraph } from "../state/commit-graph.ts";
+import { createCommitGraph } from "../state/create-commit-graph.ts";
+import { type StreamState, toStreamKey } from "../delivery/stream/stream.ts";
+import { withdrawStaleMessages } from "../delivery/stream/withdraw.ts";
 import type { RelationOrUnknown } from "../git/relation.ts";
-import { nameOf } from "../notification/resolving/context-conflicts.ts";
+import { formatNotificationName } from "../notification/resolving/context-conflicts.ts";
 import { limits } from "../limits.ts";
 import { combineRollouts } from "../group/combine-rollouts.ts";
-import { memoriesOf } from "../group/member-memories.ts";
+import { serializeMemberMemories } from "../group/member-memories.ts";
 import type { RepositoryGroup } from "../group/repository-group.ts";
-import type { JudgedMember, KnownGroup } from "../group/repository-groups.ts";
-import { followMembers } from "../delivery/stream/attachment.ts";
-import { awaitGit } from "../delivery/stream/obstacles.ts";
+import type { EvaluatedMember, GroupWithMembers } from "../group/repository-groups.ts";
+import { attachGroupMembers } from "../delivery/stream/attachment.ts";
+import { startWaitingForGit } from "../delivery/stream/blockers.ts";
 import { reportGroup } from "../reports/report.ts";
 
 /**
@@ -27,10 +27,10 @@ export function decideGroup(state: CoreState, uid: string, now: number): CoreEff
   }
   const effects: CoreEffect[] = [];
   let wakeAtMs = Infinity;
-  for (const [, judged] of Map.groupBy([...known.members.values()].flat(), ruleKey)) {
-    const considered = considerGroup(state, { judged, known }, now);
-    effects.push(...considered.effects);
-    wakeAtMs = Math.min(wakeAtMs, considered.wakeAtMs);
+  for (const [, evaluated] of Map.groupBy([...known.members.values()].flat(), getRuleKey)) {
+    const result = reconcileGroupStream(state, { evaluated, known }, now);
+    effects.push(...result.effects);
+    wakeAtMs = Math.min(wakeAtMs, result.wakeAtMs);
   }
   state.wakes.set(uid, Math.max(wakeAtMs, now + 1));
   return effects;
@@ -40,48 +40,51 @@ export function decideGroup(state: CoreState, uid: string, now: number): CoreEff
  * Combines the members' rollouts for one destination and target, and passes the result to the group's stream. If an override
  * gives the members different rules, the first member by name supplies the rule.
  */
-function considerGroup(
+function reconcileGroupStream(
   state: CoreState,
-  { judged, known: { group, members } }: { judged: readonly JudgedMember[]; known: KnownGroup },
+  { evaluated, known: { group, members } }: { evaluated: readonly EvaluatedMember[]; known: GroupWithMembers },
   now: number,
 ): { wakeAtMs: number; effects: CoreEffect[] } {
-  const [first] = judged.toSorted((one, other) => (one.rollout.gitRepo.name < other.rollout.gitRepo.name ? -1 : 1));
+  const [first] = evaluated.toSorted((one, other) => (one.rollout.gitRepo.name < other.rollout.gitRepo.name ? -1 : 1));
   if (first === undefined) return { wakeAtMs: Infinity, effects: [] };
   const { rule } = first;
   const { repo, namespace } = first.rollout.gitRepo;
-  const knowledge = knowledgeOf(state, { repo, branch: group.branch, namespace, rule }, now);
-  const rollout = combineRollouts({ group, members: judged.map((it) => it.rollout) }, (base, head) =>
-    knowledge.relation(base, head),
+  const graph = createCommitGraph(state, { repo, branch: group.branch, namespace, rule }, now);
+  const rollout = combineRollouts({ group, members: evaluated.map((it) => it.rollout) }, (base, head) =>
+    graph.relation(base, head),
   );
-  if (rollout === null) return { wakeAtMs: Infinity, effects: holdGroup(state, { ...first, group }, now) };
-  const memory = memoriesOf(judged, now);
-  const known = streamOf(state, { ...first, group });
-  const relation = known === undefined ? "same" : relationToLeft(known, { members, commit: rollout.key.commit }, knowledge);
-  if (relation === "unknownYet") return { wakeAtMs: Infinity, effects: holdGroup(state, { ...first, group }, now) };
+  if (rollout === null) return { wakeAtMs: Infinity, effects: withdrawGroupMessages(state, { ...first, group }, now) };
+  const memory = serializeMemberMemories(evaluated, now);
+  const known = findGroupStream(state, { ...first, group });
+  const relation = known === undefined ? "same" : compareToAbandonedCommit(known, { members, commit: rollout.key.commit }, graph);
+  if (relation === "unknownYet") return { wakeAtMs: Infinity, effects: withdrawGroupMessages(state, { ...first, group }, now) };
   const isDeserted = relation === "behind";
-  const { effects, isReportDue, wakeAtMs } = reportGroup(state, { rule, rollout, memory, knowledge, isDeserted }, now);
+  const { effects, isReportDue, wakeAtMs } = reportGroup(state, { rule, rollout, memory, graph, isDeserted }, now);
   state.isReportDue ||= isReportDue;
-  const stream = streamOf(state, { ...first, group });
+  const stream = findGroupStream(state, { ...first, group });
   // Keep the former members until the request in flight has ended.
-  if (isDeserted && stream?.front.phase === "sending") return { effects, wakeAtMs };
+  if (isDeserted && stream?.head.phase === "sending") return { effects, wakeAtMs };
   if (stream !== undefined)
-    followMembers(stream, { memberUids: [...members.keys()], shownBy: shownNow(stream, judged, rollout.key.commit) });
+    attachGroupMembers(stream, {
+      memberUids: [...members.keys()],
+      shownBy: updateShownBy(stream, evaluated, rollout.key.commit),
+    });
   return { effects, wakeAtMs };
 }
 
 /** The relation of `commit` to the group's previous commit, if all members that showed the previous one are gone; else "same". */
-function relationToLeft(
+function compareToAbandonedCommit(
   { shownBy }: StreamState,
-  { members, commit }: { members: KnownGroup["members"]; commit: string },
-  knowledge: Knowledge,
+  { members, commit }: { members: GroupWithMembers["members"]; commit: string },
+  graph: CommitGraph,
 ): RelationOrUnknown {
   const isDeserted = shownBy.uids.length > 0 && shownBy.uids.every((uid) => !members.has(uid));
-  return isDeserted ? knowledge.relation(shownBy.commit, commit) : "same";
+  return isDeserted ? graph.relation(shownBy.commit, commit) : "same";
 }
 
 /** The members that show the commit now or showed it before. */
-function shownNow({ shownBy }: StreamState, judged: readonly JudgedMember[], commit: string): StreamState["shownBy"] {
-  const now = judged.filter(({ rollout }) => rollout.key.commit === commit).map(({ rollout }) => rollout.gitRepo.uid);
+function updateShownBy({ shownBy }: StreamState, evaluated: readonly EvaluatedMember[], commit: string): StreamState["shownBy"] {
+  const now = evaluated.filter(({ rollout }) => rollout.key.commit === commit).map(({ rollout }) => rollout.gitRepo.uid);
   const before = shownBy.commit === commit ? shownBy.uids : [];
   return { commit, uids: [...new Set([...before, ...now])].slice(0, limits.storedMembersMax) };
 }
@@ -90,22 +93,26 @@ function shownNow({ shownBy }: StreamState, judged: readonly JudgedMember[], com
  * Withdraws the waiting messages while the newest commit is unknown: they were made before a member showed another commit. The
  * group is judged again when the git host answers.
  */
-function holdGroup(state: CoreState, member: JudgedMember & { group: RepositoryGroup }, now: number): CoreEffect[] {
-  const stream = streamOf(state, member);
+function withdrawGroupMessages(
+  state: CoreState,
+  member: EvaluatedMember & { group: RepositoryGroup },
+  now: number,
+): CoreEffect[] {
+  const stream = findGroupStream(state, member);
   if (stream === undefined) return [];
-  awaitGit(stream, now);
-  return withdraw(state.delivery, { stream, rule: member.rule }, now);
+  startWaitingForGit(stream, now);
+  return withdrawStaleMessages(state.delivery, { stream, rule: member.rule }, now);
 }
 
-function streamOf(
+function findGroupStream(
   { delivery }: CoreState,
-  { rule: { notification, destination, target }, rollout, group }: JudgedMember & { group: RepositoryGroup },
+  { rule: { notification, destination, target }, rollout, group }: EvaluatedMember & { group: RepositoryGroup },
 ): StreamState | undefined {
-  const place = { gitRepoNamespace: rollout.gitRepo.namespace, gitRepoName: group.name };
-  const identity = { notification, destination, target, ...place, subject: "" };
-  return delivery.streams.get(streamKey(identity));
+  const gitRepoFields = { gitRepoNamespace: rollout.gitRepo.namespace, gitRepoName: group.name };
+  const identity = { notification, destination, target, ...gitRepoFields, subject: "" };
+  return delivery.streams.get(toStreamKey(identity));
 }
 
-function ruleKey({ rule: { notification, destination, target } }: JudgedMember): string {
-  return JSON.stringify([nameOf(notification), destination, target]);
+function getRuleKey({ rule: { notification, destination, target } }: EvaluatedMember): string {
+  return JSON.stringify([formatNotificationName(notification), destination, target]);
 }

@@ -1,15 +1,15 @@
 import { z } from "zod";
-import { appsOn } from "../app/apps-on.ts";
-import { type FailingApp, failingAppsAmong } from "../app/failing-apps.ts";
-import { deflated, inflated } from "../fleet/deflated.ts";
+import { createAppResolver } from "../app/app-resolver.ts";
+import { type FailingApp, computeFailingApps } from "../app/failing-apps.ts";
+import { deflateJson, inflateJson } from "../fleet/deflate-json.ts";
 import type { Shape } from "../delivery/storage/shape.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { isSameValue } from "../fleet/same-record.ts";
-import { Alarm } from "../verdict/alarm.ts";
-import { type RolloutMemory, noteFailingApps } from "../verdict/tracking/memory.ts";
+import { WakeTimer } from "../verdict/wake-timer.ts";
+import { type RolloutMemory, recordFailingApps } from "../verdict/tracking/memory.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { harms } from "../event-schema/app-data.ts";
-import type { Judging } from "./judging.ts";
+import { failureSeverities } from "../event-schema/app-data.ts";
+import type { GitRepoEvaluator } from "./git-repo-evaluator.ts";
 
 // The gauge of failing apps belongs to no destination, so no filter, typo or suspension can hide an app from it. Its alerts are
 // stored with the GitRepo's memory, so that the next Lease holder goes on with them.
@@ -25,56 +25,56 @@ const storedApp = z.object({
   bundle: text,
   name: text,
   namespace: text,
-  harm: z.enum(harms),
+  harm: z.enum(failureSeverities),
   clusters: z.array(text).optional(),
   clusterCount: z.number().optional(),
   hasOutage: z.boolean().optional(),
   blockedBy: text.optional(),
   escalations: z.number().optional(),
 } satisfies Shape<FailingApp>);
-const storedApps = text.transform(inflated).pipe(z.array(storedApp));
+const storedApps = text.transform(inflateJson).pipe(z.array(storedApp));
 
-interface Followed {
+interface GaugeSources {
   readonly gitRepo: GitRepoRecord;
   readonly memory: RolloutMemory;
-  readonly judging: Judging;
+  readonly evaluator: GitRepoEvaluator;
 }
 
 /** Updates the GitRepo's series in the gauge. Returns the time at which they may change without a new input. */
-export function followFailingApps(state: CoreState, { gitRepo, memory, judging }: Followed, now: number): number {
+export function updateFailingApps(state: CoreState, { gitRepo, memory, evaluator }: GaugeSources, now: number): number {
   const { failingApps, notifications } = state;
   if (failingApps === undefined) {
-    noteFailingApps(memory, "");
+    recordFailingApps(memory, "");
     return Infinity;
   }
-  const before = failingApps.get(gitRepo.uid) ?? restored(memory.failingApps);
-  const targets = notifications.resolution.finestTargetsOf(gitRepo);
-  const wholes = targets.targets.map(({ name: target, timing }) => {
-    const { rollout } = judging.of({ targets, target, readsWorkloads: false });
+  const before = failingApps.get(gitRepo.uid) ?? parseApps(memory.failingApps);
+  const targets = notifications.resolution.getFinestTargets(gitRepo);
+  const targetVerdicts = targets.targets.map(({ name: target, timing }) => {
+    const { rollout } = evaluator.evaluate({ targets, target, readsWorkloads: false });
     return { target, timing, rollout };
   });
-  const hasClusters = wholes.some((it) => it.rollout.clusters.total > 0);
-  const places = wholes.flatMap(({ rollout: whole, ...place }) => {
+  const hasClusters = targetVerdicts.some((it) => it.rollout.clusters.total > 0);
+  const stageVerdicts = targetVerdicts.flatMap(({ rollout: whole, ...fields }) => {
     const byStage = [...(whole.stages?.verdicts().values() ?? [])];
     // A failure of the whole GitRepo shows in every target. It counts in those that have clusters, or else in the unnamed one.
-    const isOccupied = whole.clusters.total > 0 || (place.target === "" && !hasClusters);
-    return (byStage.length > 0 ? byStage : [whole]).map((rollout) => ({ ...place, rollout, isOccupied }));
+    const isOccupied = whole.clusters.total > 0 || (fields.target === "" && !hasClusters);
+    return (byStage.length > 0 ? byStage : [whole]).map((rollout) => ({ ...fields, rollout, isOccupied }));
   });
-  const alarm = new Alarm(now);
-  const after = wholes
+  const timer = new WakeTimer(now);
+  const after = targetVerdicts
     .slice(0, 1)
-    .flatMap(({ rollout }) => failingAppsAmong(before, { places, apps: appsOn(rollout, {}), alarm }));
+    .flatMap(({ rollout }) => computeFailingApps(before, { stageVerdicts, apps: createAppResolver(rollout, {}), timer }));
   failingApps.set(gitRepo.uid, after);
-  if (!isSameValue(before, after)) noteFailingApps(memory, stored(after));
-  return alarm.nextMs;
+  if (!isSameValue(before, after)) recordFailingApps(memory, serializeApps(after));
+  return timer.nextMs;
 }
 
-function stored(apps: readonly FailingApp[]): string {
-  const packed = apps.length === 0 ? "" : deflated(apps);
+function serializeApps(apps: readonly FailingApp[]): string {
+  const packed = apps.length === 0 ? "" : deflateJson(apps);
   return packed.length <= storedLengthMax ? packed : "";
 }
 
-function restored(packed: string): readonly FailingApp[] {
+function parseApps(packed: string): readonly FailingApp[] {
   return packed === "" ? [] : (storedApps.safeParse(packed).data ?? []);
 }
 
@@ -84,7 +84,7 @@ export interface FailingApps {
   readonly isComplete: boolean;
 }
 
-export function failingAppsIn({ failingApps, inventory, isSynced }: CoreState): FailingApps {
+export function getFailingApps({ failingApps, inventory, isSynced }: CoreState): FailingApps {
   const gitRepos = failingApps === undefined ? [] : [...inventory.gitRepos()].filter((it) => !it.deleting);
   return {
     apps: gitRepos.flatMap((gitRepo) => failingApps?.get(gitRepo.uid)?.map((it) => ({ ...it, gitRepo })) ?? []),

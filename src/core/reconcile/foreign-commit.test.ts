@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { sampleGitRepo, sampleRollout } from "../../../test/support/samples/rollout.ts";
-import { withoutForeignCommit } from "./foreign-commit.ts";
+import { hideForeignCommit } from "./foreign-commit.ts";
 import { newMemory } from "../verdict/tracking/memory.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 
@@ -20,7 +20,7 @@ interface Seen {
 /** The reported commits, in order. */
 const reported = (...rollouts: readonly Rollout[]) => {
   const memory = newMemory();
-  return rollouts.map((it) => withoutForeignCommit(memory, it).key.commit);
+  return rollouts.map((it) => hideForeignCommit(memory, it).key.commit);
 };
 
 test.each<[why: string, rollouts: readonly Rollout[], commits: readonly string[]]>([

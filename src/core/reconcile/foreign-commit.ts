@@ -1,23 +1,23 @@
-import { repositoryKeyOf } from "../git/parse-repository.ts";
+import { parseRepositoryKey } from "../git/parse-repository.ts";
 import type { Rollout } from "../verdict/rollout.ts";
-import { type RolloutMemory, noteShown } from "../verdict/tracking/memory.ts";
+import { type RolloutMemory, recordShownCommit } from "../verdict/tracking/memory.ts";
 import type { ShownCommit } from "../verdict/tracking/known-commits.ts";
-import { withCommitInDoubt } from "../verdict/blanks.ts";
+import { withUnknownCommit } from "../verdict/empty-values.ts";
 
 /**
  * Hides the rollout's commit until it is known to belong to the GitRepo's current repository. After `spec.repo` changes, Fleet
  * shows the former repository's commit until the next poll, and may even make a Job for it (fleet-facts §1.5).
  */
-export function withoutForeignCommit(memory: RolloutMemory, rollout: Rollout): Rollout {
+export function hideForeignCommit(memory: RolloutMemory, rollout: Rollout): Rollout {
   const { shown } = memory;
-  const repository = repositoryKeyOf(rollout.gitRepo.repo);
+  const repository = parseRepositoryKey(rollout.gitRepo.repo);
   if (shown?.repository === repository || isOfCurrentRepository(rollout, shown)) {
-    noteShown(memory, { commit: rollout.key.commit, repository });
+    recordShownCommit(memory, { commit: rollout.key.commit, repository });
     return rollout;
   }
   // The repository is forgotten, so that the doubt lasts even if `spec.repo` is changed back.
-  if (shown !== null) noteShown(memory, { ...shown, repository: null });
-  return withCommitInDoubt(rollout);
+  if (shown !== null) recordShownCommit(memory, { ...shown, repository: null });
+  return withUnknownCommit(rollout);
 }
 
 /** True if Fleet's objects prove that the commit is from the repository in the spec. `shown` is the last commit that was not hidden. */

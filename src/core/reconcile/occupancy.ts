@@ -1,17 +1,17 @@
-import { isDeliveredOrLeftOut } from "../delivery/stream/journal.ts";
-import { identityOf, streamKey, type StreamState } from "../delivery/stream/stream.ts";
-import { asksOnlyForApps } from "../delivery/stream/told-apps.ts";
-import { traitsOf } from "../destination/traits.ts";
-import { keyOf } from "../fleet/record-key.ts";
+import { isDeliveredOrSkipped } from "../delivery/stream/journal.ts";
+import { buildStreamIdentity, toStreamKey, type StreamState } from "../delivery/stream/stream.ts";
+import { hasOnlyAppEvents } from "../delivery/stream/reported-apps.ts";
+import { getDestinationTraits } from "../destination/traits.ts";
+import { toObjectKey } from "../fleet/record-key.ts";
 import type { ClusterRecord } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
 import type { Rule, TargetSet } from "../notification/rule.ts";
-import type { Judgement } from "../verdict/judge.ts";
+import type { RolloutEvaluation } from "../verdict/evaluate.ts";
 import { reasonCodes } from "../verdict/reasons/reason-codes.ts";
 import type { Rollout } from "../verdict/rollout.ts";
-import type { Division } from "../verdict/scope.ts";
+import type { TargetPartition } from "../verdict/scope.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { isHistory } from "../notification/resolving/context-conflicts.ts";
+import { isHistoryRule } from "../notification/resolving/context-conflicts.ts";
 
 /**
  * Whether a GitRepo has anything to report in one target, if a Notification divides its clusters.
@@ -23,69 +23,70 @@ import { isHistory } from "../notification/resolving/context-conflicts.ts";
  *   withdrawn meanwhile.
  *
  * A commit may take the GitRepo off a target. Comments, histories and receivers of app events first get that as a success on 0
- * clusters (`isRemoval`). For other destinations the target is vacant at once, because their success would read as a deployment.
+ * clusters (`isRemovalRollout`). For other destinations the target is vacant at once, because their success would read as a
+ * deployment.
  */
 export type Occupancy =
-  | { readonly kind: "occupied"; readonly rollout: Rollout; readonly eachCluster?: Judgement["eachCluster"] }
+  | { readonly kind: "occupied"; readonly rollout: Rollout; readonly eachCluster?: RolloutEvaluation["listClusters"] }
   | { readonly kind: "vacant" }
   | { readonly kind: "unsettled"; readonly untilMs?: number };
 
-interface Occupant extends Pick<Judgement, "rollout" | "eachCluster"> {
+interface OccupancyInputs extends Pick<RolloutEvaluation, "rollout" | "listClusters"> {
   readonly rule: Rule;
-  readonly division: Division;
+  readonly partition: TargetPartition;
 }
 
 /** A cluster that has lost its label is in the unnamed target, until Fleet takes its bundles away a moment later. */
 const leavingClusterMs = 30_000;
 
-export function occupancyOf(state: CoreState, occupant: Occupant, now: number): Occupancy {
-  const { rule, division, rollout, eachCluster } = occupant;
+export function computeOccupancy(state: CoreState, inputs: OccupancyInputs, now: number): Occupancy {
+  const { rule, partition, rollout, listClusters } = inputs;
   const { clusters, phase, target, waitingFor } = rollout;
-  const streamIn = (name: string) =>
-    state.delivery.streams.get(streamKey(identityOf({ ...rule, target: name }, rollout.gitRepo, "")));
+  const findStream = (name: string) =>
+    state.delivery.streams.get(toStreamKey(buildStreamIdentity({ ...rule, target: name }, rollout.gitRepo, "")));
   const untilMs = state.losses.relabelledMs + leavingClusterMs;
-  if (now < untilMs && opensUnnamedTarget(occupant, streamIn(""))) return { kind: "unsettled", untilMs };
-  if (clusters.total > 0 || !isDivided(rule.targets)) return { kind: "occupied", rollout, eachCluster };
-  const isKept = (name: string) => phase === "failed" && hasLostBundles(name, streamIn(name), division);
-  if (isKept(target)) return failedOn(lostClusters(target, division), rollout);
+  if (now < untilMs && opensUnnamedTarget(inputs, findStream(""))) return { kind: "unsettled", untilMs };
+  if (clusters.total > 0 || !hasSeveralTargets(rule.targets)) return { kind: "occupied", rollout, eachCluster: listClusters };
+  const isKept = (name: string) => phase === "failed" && hasLostBundles(name, findStream(name), partition);
+  if (isKept(target)) return markFailedOn(findLostClusters(target, partition), rollout);
   const reasons = phase === "failed" ? [] : waitingFor.filter(({ code }) => code !== "NoTargets");
   if (reasons.some(({ code }) => reasonCodes[code].work !== "proof")) return { kind: "unsettled" };
   // The histories of its former stages show that the GitRepo has left them.
-  const isShownAsRemoved = isHistory(rule) && phase !== "failed" && division.memory.absences.untargeted.length > 0;
-  const isNowhere = division.view.bundleDeployments.size === 0 && !rule.targets.targets.some((it) => isKept(it.name));
-  if (target === "" && isNowhere && !isShownAsRemoved) return { kind: "occupied", rollout, eachCluster };
-  if (phase === "failed" || !owesRemoval(streamIn(target), occupant)) return { kind: "vacant" };
+  const isShownAsRemoved = isHistoryRule(rule) && phase !== "failed" && partition.memory.absences.untargeted.length > 0;
+  const isNowhere = partition.view.bundleDeployments.size === 0 && !rule.targets.targets.some((it) => isKept(it.name));
+  if (target === "" && isNowhere && !isShownAsRemoved) return { kind: "occupied", rollout, eachCluster: listClusters };
+  if (phase === "failed" || !hasUnreportedRemoval(findStream(target), inputs)) return { kind: "vacant" };
   // Until the commit is confirmed, its Job may have cloned the next one.
   if (reasons.length > 0) return { kind: "unsettled" };
   return { kind: "occupied", rollout: { ...rollout, phase: "ready", confirming: false, waitingFor: [] } };
 }
 
-function opensUnnamedTarget({ rule, rollout }: Occupant, stream: StreamState | undefined): boolean {
-  return rollout.target === "" && rollout.clusters.total > 0 && isDivided(rule.targets) && stream?.orphanedFor !== "";
+function opensUnnamedTarget({ rule, rollout }: OccupancyInputs, stream: StreamState | undefined): boolean {
+  return rollout.target === "" && rollout.clusters.total > 0 && hasSeveralTargets(rule.targets) && stream?.orphanedFor !== "";
 }
 
-function isDivided({ targets, written }: TargetSet): boolean {
-  return targets.length > 1 || written !== undefined;
+function hasSeveralTargets({ targets, configured }: TargetSet): boolean {
+  return targets.length > 1 || configured !== undefined;
 }
 
 /** The target's clusters from which the rollout has taken a bundle. A cluster that was deleted is not among them. */
-function lostClusters(target: string, { view, memory, claimOn }: Division): readonly ClusterRecord[] {
-  const places = [...memory.removed.clusters.values()].filter((it) => claimOn(it)?.target === target);
-  return places.flatMap((it) => view.clusterOf(it) ?? []);
+function findLostClusters(target: string, { view, memory, matchTarget }: TargetPartition): readonly ClusterRecord[] {
+  const removed = [...memory.removed.clusters.values()].filter((it) => matchTarget(it)?.target === target);
+  return removed.flatMap((it) => view.getCluster(it) ?? []);
 }
 
 /** True if the target was in use until this rollout, and still has a cluster. A restart can lose which clusters had bundles. */
-function hasLostBundles(target: string, stream: StreamState | undefined, division: Division): boolean {
-  const { view, memory, claimOn } = division;
+function hasLostBundles(target: string, stream: StreamState | undefined, partition: TargetPartition): boolean {
+  const { view, memory, matchTarget } = partition;
   if (stream !== undefined && stream.orphanedFor !== "") return false;
-  if (lostClusters(target, division).length > 0) return true;
+  if (findLostClusters(target, partition).length > 0) return true;
   if (stream === undefined || !(memory.isChangedEverywhere || view.bundles.size === 0)) return false;
   return [...view.clusters()].some(
-    (it) => claimOn({ clusterNamespace: it.namespace, clusterName: it.name, bundleName: "" })?.target === target,
+    (it) => matchTarget({ clusterNamespace: it.namespace, clusterName: it.name, bundleName: "" })?.target === target,
   );
 }
 
-function failedOn(lost: readonly ClusterRecord[], rollout: Rollout): Occupancy {
+function markFailedOn(lost: readonly ClusterRecord[], rollout: Rollout): Occupancy {
   if (lost.length === 0) return { kind: "occupied", rollout };
   const failedNames = lost
     .map((it) => it.displayName)
@@ -95,20 +96,20 @@ function failedOn(lost: readonly ClusterRecord[], rollout: Rollout): Occupancy {
     kind: "occupied",
     rollout: { ...rollout, clusters: { ...rollout.clusters, total: lost.length, failed: lost.length, failedNames } },
     eachCluster: () =>
-      lost.map((it) => ({ name: it.displayName, key: keyOf(it.namespace, it.name), status: "failed", reasons: [] })),
+      lost.map((it) => ({ name: it.displayName, key: toObjectKey(it.namespace, it.name), status: "failed", reasons: [] })),
   };
 }
 
 /** True if a commit has emptied the target and the stream has not reported that yet, even if other commits have come since. */
-function owesRemoval(stream: StreamState | undefined, { rule, division, rollout }: Occupant): boolean {
-  const { keepsRow, keepsRollouts = false } = traitsOf(rule.config.type);
-  if (stream?.orphanedFor === "" && asksOnlyForApps(rule)) {
+function hasUnreportedRemoval(stream: StreamState | undefined, { rule, partition, rollout }: OccupancyInputs): boolean {
+  const { keepsRow, keepsRollouts = false } = getDestinationTraits(rule.config.type);
+  if (stream?.orphanedFor === "" && hasOnlyAppEvents(rule)) {
     const hasApps = [...(stream.apps?.records.values() ?? [])].some((it) => it.isGone !== true);
-    return hasApps && hasLostBundles(rollout.target, stream, division);
+    return hasApps && hasLostBundles(rollout.target, stream, partition);
   }
   if (stream?.orphanedFor !== "" || !(keepsRow || keepsRollouts)) return false;
-  const { runs, lastRun, turns } = stream.journal;
+  const { runs, lastRun, commits } = stream.journal;
   if (runs === "" || lastRun?.bundles?.length !== 0)
-    return runs !== rollout.key.commit && hasLostBundles(rollout.target, stream, division);
-  return stream.queue.length > 0 || stream.ledger.commit !== runs || !turns.slice(-1).every(isDeliveredOrLeftOut);
+    return runs !== rollout.key.commit && hasLostBundles(rollout.target, stream, partition);
+  return stream.queue.length > 0 || stream.ledger.commit !== runs || !commits.slice(-1).every(isDeliveredOrSkipped);
 }

@@ -1,34 +1,34 @@
-import { type ClusterStage, parted } from "../app/stage.ts";
+import { type ClusterStage, splitStageName } from "../app/stage.ts";
 import type { ClusterStages } from "../state/cluster-stages.ts";
-import { rulesOf } from "../active-rules/notifications.ts";
-import { helmOpNameOf } from "../fleet/helm-op.ts";
+import { resolveGitRepoRules } from "../active-rules/notifications.ts";
+import { getHelmOpName } from "../fleet/helm-op.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";
-import { clusterKeyOf } from "../fleet/record-key.ts";
-import type { DeploymentPlace } from "../fleet/record.ts";
+import { getClusterKey } from "../fleet/record-key.ts";
+import type { DeploymentLocation } from "../fleet/record.ts";
 import { limits } from "../limits.ts";
-import { viewsBeside } from "../state/app-clusters.ts";
-import { withAppNames } from "../state/app-names.ts";
-import { targetOf } from "../state/cluster-claims.ts";
+import { listRepositoryViews } from "../state/app-clusters.ts";
+import { addAppNames } from "../state/app-names.ts";
+import { findClusterTarget } from "../state/target-matcher.ts";
 import type { CoreState } from "../state/core-state.ts";
-import type { FormerCluster, LostDeployment } from "../state/losses.ts";
-import { Alarm } from "../verdict/alarm.ts";
-import { type Untargeted, untargetedKeptMs } from "../verdict/tracking/absences.ts";
-import { type RolloutMemory, noteAbsences } from "../verdict/tracking/memory.ts";
+import type { PreviousCluster, LostDeployment } from "../state/losses.ts";
+import { WakeTimer } from "../verdict/wake-timer.ts";
+import { type UntargetedBundle, untargetedKeptMs } from "../verdict/tracking/absences.ts";
+import { type RolloutMemory, recordAbsences } from "../verdict/tracking/memory.ts";
 
 // A BundleDeployment is untargeted if it goes after its cluster's labels or groups have changed, while its Bundle has not.
 
 /** A loss is judged again for this long, because the watch of Bundles can be behind. */
-const inDoubtMs = 5_000;
+const recheckMs = 5_000;
 /** Fleet follows a changed label within seconds, unless its controller is down. */
-const followsLabelMs = 3_600_000;
+const labelReactionMaxMs = 3_600_000;
 /** Losses within this time are reported together. */
-const togetherMs = 20_000;
+const batchWindowMs = 20_000;
 /** By then a cluster that has only moved to another stage has the app again. */
 const confirmedMs = 30_000;
 /** A loss beyond this number is not reported. */
 const untargetedMax = 5_000;
 
-interface Followed {
+interface TrackedGitRepo {
   /** Its GitRepo has the names of its apps. */
   readonly view: GitRepoView;
   readonly memory: RolloutMemory;
@@ -36,64 +36,66 @@ interface Followed {
 }
 
 /** Brings `Absences.untargeted` up to date. Call it after `track`. Returns when the list changes by time alone. */
-export function followUntargeted(state: CoreState, followed: Followed, now: number): number {
-  const { view, memory } = followed;
+export function updateUntargeted(state: CoreState, tracked: TrackedGitRepo, now: number): number {
+  const { view, memory } = tracked;
   const before = memory.absences.untargeted;
-  const recent = followed.lost.filter((it) => now - it.ms <= inDoubtMs);
-  if (before.length + recent.length === 0 || helmOpNameOf(view.gitRepo.name) !== null) return Infinity;
-  const all = new Map(before.map((it) => [placeKeyOf(it), it]));
-  const sinceMs = before.findLast((it) => now - it.sinceMs <= togetherMs)?.sinceMs ?? now;
+  const recent = tracked.lost.filter((it) => now - it.ms <= recheckMs);
+  if (before.length + recent.length === 0 || getHelmOpName(view.gitRepo.name) !== null) return Infinity;
+  const all = new Map(before.map((it) => [getDeploymentKey(it), it]));
+  const sinceMs = before.findLast((it) => now - it.sinceMs <= batchWindowMs)?.sinceMs ?? now;
   for (const loss of recent) {
     const { clusterNamespace, clusterName, bundleName } = loss.deployment;
-    const key = placeKeyOf(loss.deployment);
+    const key = getDeploymentKey(loss.deployment);
     if (hasBundleChanged(loss, memory)) all.delete(key);
     else if (!all.has(key) && all.size < untargetedMax)
       all.set(key, { clusterNamespace, clusterName, bundleName, sinceMs, commit: view.gitRepo.commit });
   }
-  for (const it of view.bundleDeployments.values()) if (!it.deleting) all.delete(placeKeyOf(it));
-  const alarm = new Alarm(now);
-  const hasAppOtherwise = findingApps(state, view);
-  const untargeted = [...all.values()].map(describing(state, view)).flatMap((it): Untargeted | [] => {
-    if (!alarm.passed(it.sinceMs + confirmedMs)) return it;
-    const cluster = view.clusterOf(it);
+  for (const it of view.bundleDeployments.values()) if (!it.deleting) all.delete(getDeploymentKey(it));
+  const timer = new WakeTimer(now);
+  const hasAppFromElsewhere = createAppPresenceCheck(state, view);
+  const untargeted = [...all.values()].map(createLossAnnotator(state, view)).flatMap((it): UntargetedBundle | [] => {
+    if (!timer.hasPassed(it.sinceMs + confirmedMs)) return it;
+    const cluster = view.getCluster(it);
     const isOver = cluster === null || cluster.deleting === true || !memory.bundlesByName.has(it.bundleName);
-    if (isOver || it.former === undefined || alarm.passed(it.sinceMs + untargetedKeptMs)) return [];
+    if (isOver || it.former === undefined || timer.hasPassed(it.sinceMs + untargetedKeptMs)) return [];
     if (it.isConfirmed === true) return it;
-    return hasAppOtherwise(it) ? [] : { ...it, isConfirmed: true };
+    return hasAppFromElsewhere(it) ? [] : { ...it, isConfirmed: true };
   });
   if (untargeted.length !== before.length || untargeted.some((it, index) => it !== before[index]))
-    noteAbsences(memory, { ...memory.absences, untargeted });
-  return alarm.nextMs;
+    recordAbsences(memory, { ...memory.absences, untargeted });
+  return timer.nextMs;
 }
 
-function placeKeyOf(place: DeploymentPlace): string {
-  return `${clusterKeyOf(place)}/${place.bundleName}`;
+function getDeploymentKey(location: DeploymentLocation): string {
+  return `${getClusterKey(location)}/${location.bundleName}`;
 }
 
 /** Fleet removes the BundleDeployments that a commit no longer wants in the same step in which it observes the changed Bundle. */
 function hasBundleChanged({ deployment, ms }: LostDeployment, memory: RolloutMemory): boolean {
   const bundle = memory.bundlesByName.get(deployment.bundleName);
-  if (bundle === undefined || bundle.isStandIn === true) return true;
+  if (bundle === undefined || bundle.isTombstone === true) return true;
   return (memory.bundles.get(bundle.uid)?.health.okMs ?? Infinity) >= ms - limits.watchLagMs;
 }
 
 /** Returns a function that sets `former`, if the cluster's labels or groups have changed. That may be seen after the loss. */
-function describing(state: CoreState, view: GitRepoView): (loss: Untargeted) => Untargeted {
+function createLossAnnotator(state: CoreState, view: GitRepoView): (loss: UntargetedBundle) => UntargetedBundle {
   const { gitRepo } = view;
-  const known = new Map<FormerCluster, { stage: ClusterStage; targets: readonly string[] }>();
+  const cache = new Map<PreviousCluster, { stage: ClusterStage; targets: readonly string[] }>();
   let clusters: ClusterStages | undefined;
   return (loss) => {
-    const cluster = loss.former === undefined ? view.clusterOf(loss) : null;
-    const former = cluster === null ? undefined : state.losses.formerOf(cluster);
-    if (former === undefined || loss.sinceMs - former.ms > followsLabelMs) return loss;
-    clusters ??= state.stagings.clustersBy(state.notifications.resolution.stageSourcesOf(gitRepo));
-    const found = known.get(former) ?? {
-      stage: clusters.ofGrouped(former),
-      targets: [...new Set(rulesOf(state, gitRepo).map((it) => targetOf(it.targets, former)))].filter(Boolean),
+    const cluster = loss.former === undefined ? view.getCluster(loss) : null;
+    const former = cluster === null ? undefined : state.losses.getPrevious(cluster);
+    if (former === undefined || loss.sinceMs - former.ms > labelReactionMaxMs) return loss;
+    clusters ??= state.stageResolvers.getClusterStages(state.notifications.resolution.getStageSources(gitRepo));
+    const found = cache.get(former) ?? {
+      stage: clusters.compute(former),
+      targets: [...new Set(resolveGitRepoRules(state, gitRepo).map((it) => findClusterTarget(it.targets, former)))].filter(
+        Boolean,
+      ),
     };
-    known.set(former, found);
+    cache.set(former, found);
     const bundle = state.memories.get(gitRepo.uid)?.bundlesByName.get(loss.bundleName);
-    const { name, isProduction } = clusters.forBundle(found.stage, former, bundle?.stageTargets);
+    const { name, isProduction } = clusters.getForBundle(found.stage, former, bundle?.stageTargets);
     return { ...loss, former: { ...found, stage: { name, isProduction } } };
   };
 }
@@ -103,29 +105,29 @@ function describing(state: CoreState, view: GitRepoView): (loss: Untargeted) => 
  * the same repository or from another stage of the GitRepo, and have the same namespace apart from a stage's word. The first call
  * costs O(the BundleDeployments of those GitRepos).
  */
-function findingApps(state: CoreState, view: GitRepoView): (place: DeploymentPlace) => boolean {
+function createAppPresenceCheck(state: CoreState, view: GitRepoView): (location: DeploymentLocation) => boolean {
   const keysOf = (named: GitRepoView) =>
-    [...named.bundleDeployments.values()].filter((it) => !it.deleting).map(keyingApps(named));
-  const keyOf = keyingApps(view);
+    [...named.bundleDeployments.values()].filter((it) => !it.deleting).map(createAppKeyBuilder(named));
+  const keyOf = createAppKeyBuilder(view);
   let present: ReadonlySet<string> | undefined;
-  return (place) => {
-    present ??= new Set([...viewsBeside(state, view), ...otherStagesOf(state, view)].flatMap(keysOf));
-    return present.has(keyOf(place));
+  return (location) => {
+    present ??= new Set([...listRepositoryViews(state, view), ...findOtherStages(state, view)].flatMap(keysOf));
+    return present.has(keyOf(location));
   };
 }
 
 /** The GitRepos `shop-dev` and `shop-prod` of one bundle each are one app, whichever repositories they read. */
-function otherStagesOf(state: CoreState, { gitRepo }: GitRepoView): readonly GitRepoView[] {
-  const isStageOfApp = gitRepo.app?.stage !== undefined && gitRepo.bundleApps?.isDivided !== true;
-  const alike = isStageOfApp ? state.gitRepos.namedLike(gitRepo) : [];
-  return alike.flatMap((it) => state.inventory.view(it.uid) ?? []).map((it) => withAppNames(state, it));
+function findOtherStages(state: CoreState, { gitRepo }: GitRepoView): readonly GitRepoView[] {
+  const isStageOfApp = gitRepo.app?.stage !== undefined && gitRepo.bundleApps?.hasSeveralBundles !== true;
+  const similar = isStageOfApp ? state.gitRepos.findByBaseName(gitRepo) : [];
+  return similar.flatMap((it) => state.inventory.view(it.uid) ?? []).map((it) => addAppNames(state, it));
 }
 
-function keyingApps({ gitRepo, bundles }: GitRepoView): (place: DeploymentPlace) => string {
+function createAppKeyBuilder({ gitRepo, bundles }: GitRepoView): (location: DeploymentLocation) => string {
   const namespaces = new Map([...bundles.values()].map((it) => [it.name, it.releaseNamespace]));
-  return (place) => {
-    const { name } = gitRepo.bundleApps?.byName.get(place.bundleName) ?? gitRepo.app ?? gitRepo;
-    const namespace = namespaces.get(place.bundleName) ?? "";
-    return `${clusterKeyOf(place)} ${name} ${parted(namespace)?.stem ?? namespace}`;
+  return (location) => {
+    const { name } = gitRepo.bundleApps?.byName.get(location.bundleName) ?? gitRepo.app ?? gitRepo;
+    const namespace = namespaces.get(location.bundleName) ?? "";
+    return `${getClusterKey(location)} ${name} ${splitStageName(namespace)?.baseName ?? namespace}`;
   };
 }

@@ -1,7 +1,7 @@
 import { awaitsGitToClose } from "../reports/commits/orphan.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
-import type { Inquiry } from "../git/inquiry.ts";
-import { repositoryKey } from "../git/parse-repository.ts";
+import type { GitQuery } from "../git/query.ts";
+import { getRepositoryKey } from "../git/parse-repository.ts";
 import type { CommitNode, Repository } from "../git/relation.ts";
 import type { CoreState } from "../state/core-state.ts";
 
@@ -9,44 +9,44 @@ import type { CoreState } from "../state/core-state.ts";
  * Adds the commits of a push to the known git history. Pushes come from the host of Signalman's own GitHub App, so every
  * namespace that may read the repository trusts them.
  */
-export function takePush(
+export function handlePush(
   state: CoreState,
   { repository, commits }: { repository: Repository; commits: readonly CommitNode[] },
 ): void {
   const namespaces = state.gitRepos
-    .of(repositoryKey(repository))
+    .findByRepository(getRepositoryKey(repository))
     .filter(state.repositoryPolicy)
     .map((it) => it.namespace);
   // The GitHub App receives pushes of all its repositories. Skip unused ones: a GitRepo that is added later asks GitHub instead.
   if (namespaces.length === 0) return;
-  for (const git of new Set(["", ...namespaces].map((it) => state.knownGit.of(it)))) git.learn(repository, commits);
-  touchRepository(state, { repository });
+  for (const git of new Set(["", ...namespaces].map((it) => state.gitCaches.get(it)))) git.addCommits(repository, commits);
+  requeueRepository(state, { repository });
 }
 
 /**
  * Schedules a new check of all that may wait for the repository's history: its GitRepos, and orphans that have pending marks to
- * close. A tenant's `KnownGit` has readers only in the tenant's namespace.
+ * close. A tenant's `GitCache` has readers only in the tenant's namespace.
  */
-export function touchRepository(state: CoreState, { repository, tenant }: Pick<Inquiry, "repository" | "tenant">): void {
-  const key = repositoryKey(repository);
+export function requeueRepository(state: CoreState, { repository, tenant }: Pick<GitQuery, "repository" | "tenant">): void {
+  const key = getRepositoryKey(repository);
   const mayRead = (namespace: string | undefined) => tenant === undefined || namespace === tenant;
-  touchGitRepos(
+  requeueGitRepos(
     state,
-    state.gitRepos.of(key).filter((it) => mayRead(it.namespace)),
+    state.gitRepos.findByRepository(key).filter((it) => mayRead(it.namespace)),
   );
-  for (const { uid } of state.references.readersOf(key))
-    if (mayRead(state.inventory.view(uid)?.gitRepo.namespace)) state.toJudge.add(uid);
-  for (const stream of state.delivery.streamsIn.of(key)) {
+  for (const { uid } of state.references.findReaders(key))
+    if (mayRead(state.inventory.view(uid)?.gitRepo.namespace)) state.toEvaluate.add(uid);
+  for (const stream of state.delivery.streamsByRepository.list(key)) {
     const { gitRepoNamespace: namespace, gitRepoName: name } = stream.identity;
     if (awaitsGitToClose(stream) && mayRead(namespace)) state.toCheckForOrphans.push({ namespace, name, repo: stream.repo });
   }
 }
 
 /** Schedules a new verdict for these GitRepos and their groups. */
-export function touchGitRepos(state: CoreState, gitRepos: readonly GitRepoRecord[]): void {
+export function requeueGitRepos(state: CoreState, gitRepos: readonly GitRepoRecord[]): void {
   for (const { uid } of gitRepos) {
-    state.toJudge.add(uid);
-    const group = state.repositoryGroups.groupUidOf(uid);
-    if (group !== null) state.toJudge.add(group);
+    state.toEvaluate.add(uid);
+    const group = state.repositoryGroups.getGroupUid(uid);
+    if (group !== null) state.toEvaluate.add(group);
   }
 }

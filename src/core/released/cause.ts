@@ -1,4 +1,4 @@
-import { readPodCause, writePodCause } from "./pod-cause.ts";
+import { parsePodCause, serializePodCause } from "./pod-cause.ts";
 
 // Event data and stored state have a cause as one text, and released versions read it that way. So that text is a format, and its
 // words never change. Only this folder writes and reads it. What people see is made from the fields, in
@@ -8,7 +8,7 @@ import { readPodCause, writePodCause } from "./pod-cause.ts";
 export interface Cause {
   /** One line that has none of the other fields in it. */
   readonly text: string;
-  /** The Bundle that the cause is about. `causeAbout` replaces it by `app`. */
+  /** The Bundle that the cause is about. `applyAppNamesToCause` replaces it by `app`. */
   readonly bundle?: string | undefined;
   /** Never stored. */
   readonly app?: string | undefined;
@@ -31,17 +31,17 @@ export interface Cause {
 
 const name = "[a-z0-9][-a-z0-9.]{0,252}";
 const names = `${name}(?:, ${name}){0,9}`;
-const overdueStart = new RegExp(String.raw`^([^()]{1,200}) \(bundle (${name})(?:, cluster ([^)]+))?\)(?:: |$)`);
-const uninstalledStart = new RegExp(String.raw`^Fleet uninstalled (${names})(?: and (\d+) more)? before this error: `);
-const bundleStart = new RegExp(`^(?:on (${name}), )?(?:(${name}): )?`);
+const overduePrefix = new RegExp(String.raw`^([^()]{1,200}) \(bundle (${name})(?:, cluster ([^)]+))?\)(?:: |$)`);
+const uninstalledPrefix = new RegExp(String.raw`^Fleet uninstalled (${names})(?: and (\d+) more)? before this error: `);
+const bundlePrefix = new RegExp(`^(?:on (${name}), )?(?:(${name}): )?`);
 const awaiting = new RegExp(`^waiting for (${names})$`);
 
 /** The cause as it is stored. */
-export function storeCause(cause: Cause): string {
+export function serializeCause(cause: Cause): string {
   const { text, bundle = "", cluster = "", overdue, awaited, uninstalled, notReady, workload, restarts, seenOn } = cause;
-  if (overdue !== undefined) return storeOverdue({ overdue, bundle, cluster, text });
+  if (overdue !== undefined) return serializeOverdue({ overdue, bundle, cluster, text });
   const parts = [
-    uninstalled && `Fleet uninstalled ${uninstalledText(uninstalled)} before this error: `,
+    uninstalled && `Fleet uninstalled ${formatUninstalled(uninstalled)} before this error: `,
     cluster && `on ${cluster}, `,
     bundle && `${bundle}: `,
     notReady && `not ready${notReady.since === undefined ? "" : ` since ${notReady.since} UTC`}: `,
@@ -50,57 +50,59 @@ export function storeCause(cause: Cause): string {
     restarts !== undefined && `, ${restarts} ${restarts === 1 ? "restart" : "restarts"}`,
   ];
   const line = parts.filter(Boolean).join("");
-  return seenOn === undefined ? line : writePodCause({ cause: line, seenOn });
+  return seenOn === undefined ? line : serializePodCause({ cause: line, seenOn });
 }
 
-function storeOverdue({ overdue, bundle, cluster, text }: Record<"overdue" | "bundle" | "cluster" | "text", string>): string {
+function serializeOverdue({ overdue, bundle, cluster, text }: Record<"overdue" | "bundle" | "cluster" | "text", string>): string {
   const about = [bundle && `bundle ${bundle}`, cluster && `cluster ${cluster}`].filter(Boolean);
   return `${overdue}${about.length === 0 ? "" : ` (${about.join(", ")})`}${text && `: ${text}`}`;
 }
 
-function uninstalledText({ names: first, more }: NonNullable<Cause["uninstalled"]>): string {
+function formatUninstalled({ names: first, more }: NonNullable<Cause["uninstalled"]>): string {
   return first.join(", ") + (more > 0 ? ` and ${more} more` : "");
 }
 
 /**
- * Reads one line of `storeCause`. The first word of an error, as in `yaml: line 2`, cannot be told from a Bundle's name. That does
- * no harm, because a name that belongs to no app is shown as it is.
+ * Reads one line of `serializeCause`. The first word of an error, as in `yaml: line 2`, cannot be told from a Bundle's name. That
+ * does no harm, because a name that belongs to no app is shown as it is.
  */
-export function readCause(line: string): Cause {
-  const [late, overdue, lateBundle, lateCluster] = overdueStart.exec(line) ?? [];
-  if (late !== undefined) return { overdue, bundle: lateBundle, cluster: lateCluster, text: line.slice(late.length) };
-  const [lost, first = "", more = 0] = uninstalledStart.exec(line) ?? [];
-  if (lost !== undefined) return { uninstalled: { names: first.split(", "), more: Number(more) }, text: line.slice(lost.length) };
-  const [start = "", cluster, bundle] = bundleStart.exec(line) ?? [];
-  return { cluster, bundle, ...readClusterCause(line.slice(start.length)) };
+export function parseCause(line: string): Cause {
+  const [overdueMatch, overdue, overdueBundle, overdueCluster] = overduePrefix.exec(line) ?? [];
+  if (overdueMatch !== undefined)
+    return { overdue, bundle: overdueBundle, cluster: overdueCluster, text: line.slice(overdueMatch.length) };
+  const [uninstalledMatch, first = "", more = 0] = uninstalledPrefix.exec(line) ?? [];
+  if (uninstalledMatch !== undefined)
+    return { uninstalled: { names: first.split(", "), more: Number(more) }, text: line.slice(uninstalledMatch.length) };
+  const [prefix = "", cluster, bundle] = bundlePrefix.exec(line) ?? [];
+  return { cluster, bundle, ...parseClusterCause(line.slice(prefix.length)) };
 }
 
 /** Reads a line that names neither its bundle nor its cluster, such as `ClusterFailure.message`. */
-export function readClusterCause(line: string): Cause {
+export function parseClusterCause(line: string): Cause {
   const awaited = awaiting.exec(line)?.[1]?.split(", ");
   if (awaited !== undefined) return { text: "", awaited };
   const [unready = "", since] = /^not ready since (\d\d:\d\d) UTC: /.exec(line) ?? [];
   const notReady = since === undefined ? undefined : { since };
-  const { cause: text, seenOn } = readPodCause(line.slice(unready.length));
+  const { cause: text, seenOn } = parsePodCause(line.slice(unready.length));
   if (seenOn === undefined) return { notReady, text };
-  const [start = "", workload, crashes] = /^(\S+)( crashes)?: /.exec(text) ?? [];
-  const [end = "", restarts] = /, (\d+) restarts?$/.exec(text) ?? [];
+  const [prefix = "", workload, crashes] = /^(\S+)( crashes)?: /.exec(text) ?? [];
+  const [suffix = "", restarts] = /, (\d+) restarts?$/.exec(text) ?? [];
   return {
     notReady,
     workload: workload === undefined ? undefined : { name: workload, isCrashing: crashes !== undefined },
-    text: text.slice(start.length, text.length - end.length),
+    text: text.slice(prefix.length, text.length - suffix.length),
     restarts: restarts === undefined ? undefined : Number(restarts),
     seenOn,
   };
 }
 
 /** Splits the whole error of a cluster, as rows and entries have it in `failureMessage`, into its bundle and Fleet's message. */
-export function readFailureMessage(failureMessage: string): { readonly bundle: string; readonly message: string } {
-  const [start = "", bundle = ""] = new RegExp(`^(${name}): `).exec(failureMessage) ?? [];
-  return { bundle, message: failureMessage.slice(start.length) };
+export function parseFailureMessage(failureMessage: string): { readonly bundle: string; readonly message: string } {
+  const [prefix = "", bundle = ""] = new RegExp(`^(${name}): `).exec(failureMessage) ?? [];
+  return { bundle, message: failureMessage.slice(prefix.length) };
 }
 
 /** True if a stored cause names fields in which live resources differ from git (core/fleet/resource-problems.ts). */
-export function namesEditedFields(text: string): boolean {
+export function mentionsEditedFields(text: string): boolean {
   return text.includes(" differs in ");
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { type Cause, namesEditedFields, readCause, readFailureMessage, storeCause } from "./cause.ts";
-import { deployedWithIn, deployedWithText, isPassedText, passedText } from "./status-words.ts";
+import { type Cause, mentionsEditedFields, parseCause, parseFailureMessage, serializeCause } from "./cause.ts";
+import { parseDeployedWith, formatDeployedWith, isGatePassedText, formatGatePassed } from "./status-texts.ts";
 
 // Released versions write and read these texts. Do not change one to make a test pass.
 
@@ -26,21 +26,21 @@ test.each<[string, Cause]>([
     { uninstalled: { names: ["a", "b", "c"], more: 2 }, text: "no such path" },
   ],
 ])("a cause is stored as %j", (text, cause) => {
-  expect(storeCause(cause)).toBe(text);
-  expect(readCause(text)).toEqual(cause);
+  expect(serializeCause(cause)).toBe(text);
+  expect(parseCause(text)).toEqual(cause);
 });
 
 test("a row's error begins with its bundle, and an edit names its fields", () => {
   const message = "Deployment shop/web differs in spec.replicas";
-  expect(readFailureMessage(`shop-web: ${message}`)).toEqual({ bundle: "shop-web", message });
-  expect([message, "Deployment shop/web is missing"].map(namesEditedFields)).toEqual([true, false]);
+  expect(parseFailureMessage(`shop-web: ${message}`)).toEqual({ bundle: "shop-web", message });
+  expect([message, "Deployment shop/web is missing"].map(mentionsEditedFields)).toEqual([true, false]);
 });
 
 test("wait reads the words that a status has always had", () => {
-  expect([deployedWithText("1d0c3e2"), passedText("1h", "3/3 clusters")]).toEqual([
+  expect([formatDeployedWith("1d0c3e2"), formatGatePassed("1h", "3/3 clusters")]).toEqual([
     "Deployed with 1d0c3e2",
     "Healthy for 1h on 3/3 clusters",
   ]);
-  expect(deployedWithIn("Deployed with 1d0c3e2 to 3/3 clusters")).toBe("1d0c3e2");
-  expect(isPassedText("Healthy for 1h on 3/3 clusters")).toBe(true);
+  expect(parseDeployedWith("Deployed with 1d0c3e2 to 3/3 clusters")).toBe("1d0c3e2");
+  expect(isGatePassedText("Healthy for 1h on 3/3 clusters")).toBe(true);
 });

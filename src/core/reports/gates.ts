@@ -1,35 +1,35 @@
-import { considerGate } from "./commits/consider-gate.ts";
+import { reconcileGate } from "./commits/reconcile-gate.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";
-import { type WatchedSpan, observationOf } from "../gate/observation.ts";
-import type { Judgement } from "../verdict/judge.ts";
+import { type WatchedInterval, buildGateObservation } from "../gate/observation.ts";
+import type { RolloutEvaluation } from "../verdict/evaluate.ts";
 import type { CoreState } from "../state/core-state.ts";
-import { streamKey } from "../delivery/stream/stream.ts";
-import { gateTimeOf } from "../gate/gate-time.ts";
-import { healthyForMsOf } from "../gate/gate-times.ts";
-import type { GateTime } from "../message/history/for-history.ts";
-import { isHistory } from "../notification/resolving/context-conflicts.ts";
+import { toStreamKey } from "../delivery/stream/stream.ts";
+import { toGateTime } from "../gate/gate-time.ts";
+import { getHealthyForMs } from "../gate/gate-durations.ts";
+import type { GateTime } from "../message/history/history-data.ts";
+import { isHistoryRule } from "../notification/resolving/context-conflicts.ts";
 import type { Rule, TargetSet } from "../notification/rule.ts";
 import type { Rollout } from "../verdict/rollout.ts";
-import { stageTargetsIn } from "../state/staging.ts";
-import type { Reported } from "./pass.ts";
-import type { Considered } from "./commits/consider.ts";
-import { clustersWake } from "../state/watched.ts";
+import { listStageTargets } from "../state/stage-resolver.ts";
+import type { ReportResult } from "./context.ts";
+import type { StreamInput } from "./commits/reconcile-stream.ts";
+import { clustersWakeKey } from "../state/watched.ts";
 
-type Judged = Considered & { readonly judgement: Judgement; readonly view: GitRepoView };
+type EvaluatedGate = StreamInput & { readonly evaluation: RolloutEvaluation; readonly view: GitRepoView };
 
 /** Passes a verdict to a gate's stream, with what the watches have seen. */
-export function reportGate({ delivery, watched, clusterWatch }: CoreState, judged: Judged, now: number): Reported {
-  const { fromMs } = watched.span;
-  const untilMs = Math.max(watched.span.untilMs, clusterWatch.syncedMs);
-  const observation = observationOf(
-    judged.judgement,
-    { view: judged.view, modified: judged.rule.modified },
+export function reportGate({ delivery, watched, clusterWatch }: CoreState, evaluated: EvaluatedGate, now: number): ReportResult {
+  const { fromMs } = watched.interval;
+  const untilMs = Math.max(watched.interval.untilMs, clusterWatch.syncedMs);
+  const observation = buildGateObservation(
+    evaluated.evaluation,
+    { view: evaluated.view, modified: evaluated.rule.modified },
     { fromMs, untilMs: Math.min(untilMs, now) },
   );
-  const { wakeAtMs, checkAtMs, effects } = considerGate(delivery, { ...judged, observation }, now);
+  const { wakeAtMs, checkAtMs, effects } = reconcileGate(delivery, { ...evaluated, observation }, now);
   // In a replay the watched span reaches to the end of the recording, so the clock must wake the gate.
   if (checkAtMs <= untilMs) return { wakeAtMs: Math.min(wakeAtMs, checkAtMs), effects, isReportDue: false };
-  watched.wakes.setSooner(judged.view.gitRepo.uid, checkAtMs);
+  watched.wakes.setSooner(evaluated.view.gitRepo.uid, checkAtMs);
   return { wakeAtMs, effects, isReportDue: false };
 }
 
@@ -37,33 +37,33 @@ export function reportGate({ delivery, watched, clusterWatch }: CoreState, judge
  * The gate's times that a history shows for its target. Of several gates, the one with the longest `healthyFor` counts. undefined
  * if the rule is not a history, or if the target has no gate.
  */
-export function gateTimeFor(
+export function findHistoryGateTime(
   { delivery }: CoreState,
   { rule, rules, rollout }: { rule: Rule; rules: readonly Rule[]; rollout: Rollout },
 ): GateTime | undefined {
-  if (!isHistory(rule)) return undefined;
+  if (!isHistoryRule(rule)) return undefined;
   // The unnamed target has other clusters in a Notification with other targets.
-  const unnamedIn = ({ targets }: TargetSet) => targets.map((it) => `/${it.name}`).join("");
-  const clustersOf = ({ target, targets }: Rule) => target || unnamedIn(targets.written ?? targets);
+  const toUnnamedKey = ({ targets }: TargetSet) => targets.map((it) => `/${it.name}`).join("");
+  const toClustersKey = ({ target, targets }: Rule) => target || toUnnamedKey(targets.configured ?? targets);
   // A gate on the clusters of all stages shows in the history of each.
-  const { written } = rule.targets;
-  const isOfStage = written !== undefined && stageTargetsIn(rule.targets).includes(rule.target);
-  const own = new Set([clustersOf(rule), ...(isOfStage ? [unnamedIn(written)] : [])]);
-  const gates = rules.filter((it) => healthyForMsOf(it) > 0 && own.has(clustersOf(it)));
-  const [longest] = gates.sort((one, other) => healthyForMsOf(other) - healthyForMsOf(one));
+  const { configured } = rule.targets;
+  const isStageTarget = configured !== undefined && listStageTargets(rule.targets).includes(rule.target);
+  const own = new Set([toClustersKey(rule), ...(isStageTarget ? [toUnnamedKey(configured)] : [])]);
+  const gates = rules.filter((it) => getHealthyForMs(it) > 0 && own.has(toClustersKey(it)));
+  const [longest] = gates.sort((one, other) => getHealthyForMs(other) - getHealthyForMs(one));
   if (longest === undefined) return undefined;
   const { namespace: gitRepoNamespace, name: gitRepoName } = rollout.gitRepo;
-  const gate = delivery.streams.get(streamKey({ ...longest, gitRepoNamespace, gitRepoName, subject: "" }))?.gate;
-  return gate && gateTimeOf(gate, rollout, healthyForMsOf(longest));
+  const gate = delivery.streams.get(toStreamKey({ ...longest, gitRepoNamespace, gitRepoName, subject: "" }))?.gate;
+  return gate && toGateTime(gate, rollout, getHealthyForMs(longest));
 }
 
 /** Records how far the watches have come, and schedules a verdict for the GitRepos whose gates waited for that. */
-export function takeWatched({ watched, toJudge, clusterWatch }: CoreState, span: WatchedSpan): [] {
-  watched.span = span;
-  for (const uid of watched.wakes.due(span.untilMs)) {
+export function recordWatchProgress({ watched, toEvaluate, clusterWatch }: CoreState, interval: WatchedInterval): [] {
+  watched.interval = interval;
+  for (const uid of watched.wakes.listDue(interval.untilMs)) {
     watched.wakes.delete(uid);
-    if (uid === clustersWake) clusterWatch.dueMs = 0;
-    else toJudge.add(uid);
+    if (uid === clustersWakeKey) clusterWatch.dueMs = 0;
+    else toEvaluate.add(uid);
   }
   return [];
 }

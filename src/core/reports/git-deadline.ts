@@ -1,14 +1,14 @@
 import { isOnHost } from "../destination/kinds.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
-import type { Knowledge } from "../state/knowledge.ts";
+import type { CommitGraph } from "../state/commit-graph.ts";
 
-export interface KnowledgeWithDeadline extends Knowledge {
+export interface GraphWithDeadline extends CommitGraph {
   /** When the stream stops waiting for the order of commits. If it is not waiting yet, the wait counts from now. */
   readonly deadlineMs: number;
   /** True once a missing comparison was replaced by a guess, because the deadline had passed. */
   readonly hasGuessed: boolean;
-  /** The next value of `Obstacles.guessed`. */
+  /** The next value of `ReportBlockers.guessed`. */
   readonly guessed: StreamState["guessed"];
 }
 
@@ -18,22 +18,22 @@ const holdAgainMs = 15_000;
 /**
  * After `maxHold`, a webhook stops waiting, and uses the order that Fleet showed (docs/reference/guarantees-in-detail.md#order).
  */
-export function withGitDeadline(
-  knowledge: Knowledge,
+export function addGitDeadline(
+  graph: CommitGraph,
   { stream: { guessed, awaitsGitSinceMs }, rule }: { stream: Pick<StreamState, "guessed" | "awaitsGitSinceMs">; rule: Rule },
   now: number,
-): KnowledgeWithDeadline {
-  const isSameOutage = guessed !== undefined && knowledge.relation(guessed.base, guessed.head) === "unknownYet";
+): GraphWithDeadline {
+  const isSameOutage = guessed !== undefined && graph.relation(guessed.base, guessed.head) === "unknownYet";
   const holdMs = isOnHost(rule.config) ? Infinity : Math.min(rule.timing.maxHoldMs, isSameOutage ? holdAgainMs : Infinity);
   const deadlineMs = Math.min(awaitsGitSinceMs, now) + holdMs;
-  const known = { ...knowledge, deadlineMs, hasGuessed: false, guessed: isSameOutage ? guessed : undefined };
-  if (now - awaitsGitSinceMs < holdMs) return known;
-  known.relation = (base, head) => {
-    const relation = knowledge.relation(base, head);
+  const timedGraph = { ...graph, deadlineMs, hasGuessed: false, guessed: isSameOutage ? guessed : undefined };
+  if (now - awaitsGitSinceMs < holdMs) return timedGraph;
+  timedGraph.relation = (base, head) => {
+    const relation = graph.relation(base, head);
     if (relation !== "unknownYet") return relation;
-    known.hasGuessed = true;
-    known.guessed ??= { base, head };
+    timedGraph.hasGuessed = true;
+    timedGraph.guessed ??= { base, head };
     return "unknownEver";
   };
-  return known;
+  return timedGraph;
 }

@@ -1,33 +1,33 @@
 import type { CoreState } from "../state/core-state.ts";
 import { reportApps } from "./apps/report-apps.ts";
-import { type Considered, consider } from "./commits/consider.ts";
+import { type StreamInput, reconcileStream } from "./commits/reconcile-stream.ts";
 import { reportGate } from "./gates.ts";
-import { considerConcerned } from "./origins/concerned.ts";
-import type { Reported } from "./pass.ts";
+import { reconcileRelatedStreams } from "./origins/related-streams.ts";
+import type { ReportResult } from "./context.ts";
 import type { Rollout } from "../verdict/rollout.ts";
-import { healthyForMsOf } from "../gate/gate-times.ts";
+import { getHealthyForMs } from "../gate/gate-durations.ts";
 
 // The one entry of this folder for a verdict on a rollout. A rule has a gate, or else it has a stream of commits and maybe apps.
 
-type Judged = Parameters<typeof reportGate>[1] &
-  Parameters<typeof considerConcerned>[1] & {
+type ReportInput = Parameters<typeof reportGate>[1] &
+  Parameters<typeof reconcileRelatedStreams>[1] & {
     /** The verdict on all clusters of the target. `rollout` may count only those of some stages. */
-    readonly ofApps: Rollout;
+    readonly appsRollout: Rollout;
   };
 
 /** Passes the verdict on one GitRepo to the streams of one rule. */
-export function report(state: CoreState, judged: Judged, now: number): Reported {
-  if (healthyForMsOf(judged.rule) > 0) return reportGate(state, judged, now);
-  const { followed, ...ofCommits } = considerConcerned(state, judged, now);
-  const ofApps = reportApps(state.delivery, { followed, rollout: judged.ofApps }, now);
+export function reportRollout(state: CoreState, input: ReportInput, now: number): ReportResult {
+  if (getHealthyForMs(input.rule) > 0) return reportGate(state, input, now);
+  const { followed, ...commitsResult } = reconcileRelatedStreams(state, input, now);
+  const appsResult = reportApps(state.delivery, { followed, rollout: input.appsRollout }, now);
   return {
-    ...ofCommits,
-    wakeAtMs: Math.min(ofCommits.wakeAtMs, ofApps.wakeAtMs),
-    effects: [...ofCommits.effects, ...ofApps.effects],
+    ...commitsResult,
+    wakeAtMs: Math.min(commitsResult.wakeAtMs, appsResult.wakeAtMs),
+    effects: [...commitsResult.effects, ...appsResult.effects],
   };
 }
 
 /** Passes the combined verdict on a group of GitRepos to the group's stream. A group has neither a gate nor apps. */
-export function reportGroup(state: CoreState, considered: Considered, now: number): Reported {
-  return consider(state.delivery, considered, now);
+export function reportGroup(state: CoreState, input: StreamInput, now: number): ReportResult {
+  return reconcileStream(state.delivery, input, now);
 }

@@ -1,15 +1,15 @@
-import { traitsOf } from "../destination/traits.ts";
+import { getDestinationTraits } from "../destination/traits.ts";
 import { limits } from "../limits.ts";
-import { mayAskFor } from "../message/asks-for.ts";
-import { isLivingMessage } from "../message/webhook/webhook-thread.ts";
+import { mayAcceptEvent } from "../message/rule-filter.ts";
+import { editsMessageInPlace } from "../message/webhook/webhook-thread.ts";
 import type { Rule } from "../notification/rule.ts";
-import { missingDependencyMs, slowStartMs, causeAgeMs } from "../verdict/bundles/bundle-trouble.ts";
+import { missingDependencyMs, slowStartMs, waitCauseMinMs } from "../verdict/bundles/bundle-problem.ts";
 import { reasonCodes, isMissingDependency } from "../verdict/reasons/reason-codes.ts";
 import type { Reason, Rollout } from "../verdict/rollout.ts";
-import { looksSettled } from "../delivery/stream/event-meaning.ts";
-import type { Draft } from "./pass.ts";
+import { isAlreadySettled } from "../delivery/stream/event-meaning.ts";
+import type { MessageParams } from "./context.ts";
 
-type Waiting = Pick<Draft, "rule" | "rollout" | "journal">;
+type WaitContext = Pick<MessageParams, "rule" | "rollout" | "journal">;
 
 /** By this time after `notReadyDeadline`, a rollout that was only slow or broken has its outcome. */
 const longAfterDeadlineMs = 300_000;
@@ -25,31 +25,32 @@ export interface WaitingTimes {
   readonly longMs: number;
 }
 
-export function waitingTimes({ rule, rollout, journal }: Waiting): WaitingTimes {
-  const isWaiting = journal.turns.at(-1)?.outcome === "open" && !rollout.confirming && !looksSettled(rollout);
-  if (!isWaiting || traitsOf(rule.config.type).marksCommits || !mayAskFor(rule, { type: "GitRepoWaiting" }))
+export function getWaitingTimes({ rule, rollout, journal }: WaitContext): WaitingTimes {
+  const isWaiting = journal.commits.at(-1)?.outcome === "open" && !rollout.confirming && !isAlreadySettled(rollout);
+  if (!isWaiting || getDestinationTraits(rule.config.type).marksCommits || !mayAcceptEvent(rule, { type: "GitRepoWaiting" }))
     return { slowMs: Infinity, longMs: Infinity };
   const longMs = (journal.openSinceMs ?? rollout.startedMs) + rule.timing.notReadyDeadlineMs + longAfterDeadlineMs;
   return {
-    slowMs: rollout.causeId !== undefined ? rollout.startedMs : isEditedInPlace(rule) ? slowFromMs(rollout) : Infinity,
+    slowMs: rollout.causeId !== undefined ? rollout.startedMs : isEditedInPlace(rule) ? getSlowFromMs(rollout) : Infinity,
     // A commit that joins a long wait first gets time to reach the other clusters.
     longMs: Math.max(longMs, rollout.startedMs + limits.pendingUpdateMs),
   };
 }
 
 /** The time from which a rollout counts as slow. A missing dependency is not a slow start, so it is reported sooner. */
-export function slowFromMs(rollout: Rollout): number {
+export function getSlowFromMs(rollout: Rollout): number {
   const { startedMs, waitingFor } = rollout;
-  if (waitingFor.slice(0, 1).some(isMissingDependency)) return Math.max(startedMs, causeSinceMs(rollout)) + missingDependencyMs;
-  return Math.max(startedMs + slowStartMs, causeSinceMs(rollout) + causeAgeMs);
+  if (waitingFor.slice(0, 1).some(isMissingDependency))
+    return Math.max(startedMs, getCauseSinceMs(rollout)) + missingDependencyMs;
+  return Math.max(startedMs + slowStartMs, getCauseSinceMs(rollout) + waitCauseMinMs);
 }
 
 export function isEditedInPlace({ config }: Rule): boolean {
-  return traitsOf(config.type).keepsRow || isLivingMessage(config);
+  return getDestinationTraits(config.type).keepsRow || editsMessageInPlace(config);
 }
 
 /** Since when the rollout's most important reason has delayed a change; Infinity if that reason explains nothing. */
-function causeSinceMs({ waitingFor, changed, applied }: Rollout): number {
+function getCauseSinceMs({ waitingFor, changed, applied }: Rollout): number {
   const [first] = waitingFor;
   if (first === undefined || !changed || !(applied || first.code === "NotAccepted") || !isCause(first)) return Infinity;
   return Math.min(...waitingFor.filter((it) => it.code === first.code).map((it) => it.sinceMs));

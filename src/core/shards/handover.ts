@@ -1,4 +1,4 @@
-import { type StreamState, gitRepoNameOf } from "../delivery/stream/stream.ts";
+import { type StreamState, getStreamGitRepoName } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
 
 /**
@@ -28,7 +28,7 @@ export interface Arrival {
   readonly gitRepo: GitRepoReference;
   /** The time of the first `takeOver` effect for this GitRepo; Infinity before. */
   sinceMs: number;
-  askAtMs: number;
+  readAtMs: number;
   /** The outcome of the last `takeOver` effect; "" before. */
   outcome: string;
 }
@@ -38,7 +38,7 @@ export function newHandover(): Handover {
 }
 
 /** True if the stream's GitRepo has moved to another shard, which reports on it from then on. */
-export function hasMoved(handover: Handover, stream: StreamState): boolean {
+export function hasMovedToOtherShard(handover: Handover, stream: StreamState): boolean {
   return stream.orphanedFor === "moved" || isElsewhere(handover, stream);
 }
 
@@ -48,11 +48,11 @@ export function isInAnotherShard(handover: Handover, stream: StreamState): boole
 }
 
 function isElsewhere({ elsewhere }: Handover, stream: StreamState): boolean {
-  return elsewhere.get(gitRepoNameOf(stream))?.uid === stream.gitRepoUid;
+  return elsewhere.get(getStreamGitRepoName(stream))?.uid === stream.gitRepoUid;
 }
 
-export function handoverDueMs({ arrivals, isInFlight }: Handover): number {
+export function getHandoverDueMs({ arrivals, isInFlight }: Handover): number {
   let next = Infinity;
-  if (!isInFlight) for (const { askAtMs } of arrivals.values()) next = Math.min(next, askAtMs);
+  if (!isInFlight) for (const { readAtMs } of arrivals.values()) next = Math.min(next, readAtMs);
   return next;
 }

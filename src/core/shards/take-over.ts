@@ -1,12 +1,12 @@
 import type { DeliveryDocument } from "../delivery/stream/delivery-document.ts";
-import type { Note } from "../delivery/stream/effect.ts";
-import { resume } from "../delivery/stream/resume.ts";
-import { type DeliveryState, closeStream, receiveStream, streamsNamed, recheckOrphan } from "../delivery/stream/state.ts";
+import type { DeliveryNote } from "../delivery/stream/effect.ts";
+import { resumeStream } from "../delivery/stream/resume.ts";
+import { type DeliveryState, closeStream, takeOverStream, listStreamsByName, recheckOrphan } from "../delivery/stream/state.ts";
 import { restoreStream } from "../delivery/storage/stored-stream.ts";
-import { type StreamState, isLater } from "../delivery/stream/stream.ts";
+import { type StreamState, isNewerStreamCopy } from "../delivery/stream/stream.ts";
 import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
 import type { Arrival, Handover } from "./handover.ts";
-import { verifyFirst } from "../delivery/stream/front.ts";
+import { requireVerification } from "../delivery/stream/queue-head.ts";
 import { raiseSequence } from "../delivery/stream/queue.ts";
 
 /** The streams of an arriving GitRepo are read this often until the former shard has released them, usually within seconds. */
@@ -18,7 +18,7 @@ export const handoverMaxMs = 300_000;
 interface ShardState {
   readonly handover: Handover;
   readonly delivery: DeliveryState;
-  readonly toJudge: Set<string>;
+  readonly toEvaluate: Set<string>;
   readonly toCheckForOrphans: GitRepoReference[];
 }
 
@@ -27,26 +27,26 @@ export type HandoverEffect =
   | { readonly kind: "takeOver"; readonly gitRepoUids: readonly string[] }
   /** Clears this process's memory of what the hosts show, because another shard has written there since. Has no answer. */
   | { readonly kind: "forgetSlots" }
-  | { readonly kind: "note"; readonly note: Note };
+  | { readonly kind: "note"; readonly note: DeliveryNote };
 
 /** Notes that the GitRepo belongs to another shard. */
-export function leave({ handover, delivery }: ShardState, { uid, namespace, name, repo }: GitRepoRecord): void {
+export function recordShardDeparture({ handover, delivery }: ShardState, { uid, namespace, name, repo }: GitRepoRecord): void {
   handover.arrivals.delete(uid);
   handover.elsewhere.set(`${namespace}/${name}`, { uid, namespace, repo });
   recheckMoved(delivery, `${namespace}/${name}`);
 }
 
 /** Records that a GitRepo arrived in this shard: it was created, moved, or listed at the start. */
-export function arrive({ handover, delivery }: ShardState, gitRepo: GitRepoRecord, now: number): void {
-  const isMoved = handover.elsewhere.delete(nameOf(gitRepo));
+export function recordShardArrival({ handover, delivery }: ShardState, gitRepo: GitRepoRecord, now: number): void {
+  const isMoved = handover.elsewhere.delete(formatName(gitRepo));
   // The former shard may see the move later, and store its first message meanwhile. An early read would find nothing to wait for.
-  const askAtMs = isMoved ? now + handoverRetryMs : 0;
-  handover.arrivals.set(gitRepo.uid, { gitRepo, sinceMs: Infinity, askAtMs, outcome: "" });
-  recheckMoved(delivery, nameOf(gitRepo));
+  const readAtMs = isMoved ? now + handoverRetryMs : 0;
+  handover.arrivals.set(gitRepo.uid, { gitRepo, sinceMs: Infinity, readAtMs, outcome: "" });
+  recheckMoved(delivery, formatName(gitRepo));
 }
 
 /** Forgets a deleted GitRepo. A pending take-over still goes on, because this shard must send the last messages. */
-export function forgetGitRepo({ handover, delivery }: ShardState, uid: string): void {
+export function dropFromHandover({ handover, delivery }: ShardState, uid: string): void {
   for (const [name, it] of handover.elsewhere) {
     if (it.uid !== uid) continue;
     handover.elsewhere.delete(name);
@@ -56,17 +56,17 @@ export function forgetGitRepo({ handover, delivery }: ShardState, uid: string): 
 
 /** Schedules a check whether the GitRepo's moved streams can be forgotten. They are kept while it is in another shard. */
 function recheckMoved(delivery: DeliveryState, name: string): void {
-  for (const stream of streamsNamed(delivery, name)) recheckOrphan(delivery, stream);
+  for (const stream of listStreamsByName(delivery, name)) recheckOrphan(delivery, stream);
 }
 
 /**
  * Asks for the streams that other shards have stored for arriving GitRepos. After a start this covers all GitRepos: a process
  * that died during a take-over may have stored only some of the streams.
  */
-export function askForArrivals({ handover }: ShardState, now: number): HandoverEffect[] {
+export function requestTakeOvers({ handover }: ShardState, now: number): HandoverEffect[] {
   const { arrivals, isInFlight } = handover;
   if (isInFlight || arrivals.size === 0) return [];
-  const due = [...arrivals].filter(([, { askAtMs }]) => askAtMs <= now);
+  const due = [...arrivals].filter(([, { readAtMs }]) => readAtMs <= now);
   if (due.length === 0) return [];
   handover.isInFlight = true;
   for (const [, arrival] of due) arrival.sinceMs = Math.min(arrival.sinceMs, now);
@@ -74,19 +74,19 @@ export function askForArrivals({ handover }: ShardState, now: number): HandoverE
 }
 
 /** The Deliveries of other shards, or why they could not be read. */
-export type OthersDocuments =
+export type OtherShardDocuments =
   | { readonly kind: "read"; readonly documents: readonly DeliveryDocument[] }
   | { readonly kind: "unread"; readonly reason: string };
 
 /** Continues the other shards' streams of these GitRepos, or lets the GitRepos wait. Costs O(the others' streams). */
 export function takeOver(
   state: ShardState,
-  { gitRepoUids, others }: { gitRepoUids: readonly string[]; others: OthersDocuments },
+  { gitRepoUids, others }: { gitRepoUids: readonly string[]; others: OtherShardDocuments },
   now: number,
 ): HandoverEffect[] {
-  const { handover, toJudge, delivery } = state;
+  const { handover, toEvaluate, delivery } = state;
   const effects: HandoverEffect[] = [];
-  const streams = others.kind === "read" ? streamsOf(others.documents, new Set(gitRepoUids)) : null;
+  const streams = others.kind === "read" ? parseStreamsByUid(others.documents, new Set(gitRepoUids)) : null;
   /** Uids by `namespace/name`. */
   const taken = new Map<string, string>();
   let hasStreams = false;
@@ -94,29 +94,29 @@ export function takeOver(
   for (const uid of gitRepoUids) {
     const arrival = handover.arrivals.get(uid);
     if (arrival === undefined) continue;
-    const outcome = others.kind === "read" ? receive(state, { arrival, streams: streams?.get(uid) ?? [] }, now) : "unread";
+    const outcome = others.kind === "read" ? adoptStreams(state, { arrival, streams: streams?.get(uid) ?? [] }, now) : "unread";
     const reason = others.kind === "read" ? "" : others.reason;
     if (outcome !== "new" && outcome !== arrival.outcome)
-      effects.push({ kind: "note", note: { kind: "handover", gitRepo: nameOf(arrival.gitRepo), outcome, reason } });
+      effects.push({ kind: "note", note: { kind: "handover", gitRepo: formatName(arrival.gitRepo), outcome, reason } });
     arrival.outcome = outcome;
     if (outcome === "awaited" || outcome === "unread") {
-      arrival.askAtMs = now + handoverRetryMs;
+      arrival.readAtMs = now + handoverRetryMs;
       continue;
     }
     handover.arrivals.delete(uid);
-    taken.set(nameOf(arrival.gitRepo), uid);
+    taken.set(formatName(arrival.gitRepo), uid);
     hasStreams ||= outcome !== "new";
-    toJudge.add(uid);
+    toEvaluate.add(uid);
     state.toCheckForOrphans.push(arrival.gitRepo);
   }
   if (hasStreams) {
     effects.push({ kind: "forgetSlots" });
     // The host may show part of a waiting message, or of a message that it replaced. `forgetSlots` clears the record of such
     // writes, so these streams must read the host before they write.
-    for (const stream of delivery.streams.values()) if (stream.queue.length > 0) verifyFirst(stream);
+    for (const stream of delivery.streams.values()) if (stream.queue.length > 0) requireVerification(stream);
   }
   for (const [name, uid] of taken) {
-    for (const stream of streamsNamed(delivery, name))
+    for (const stream of listStreamsByName(delivery, name))
       if (stream.orphanedFor === "moved") reclaim(delivery, { stream, uid }, now);
   }
   return effects;
@@ -125,24 +125,24 @@ export function takeOver(
 /** Resumes a moved stream in this shard. A stream of a former GitRepo of that name has ended elsewhere, and is closed. */
 function reclaim(state: DeliveryState, { stream, uid }: { stream: StreamState; uid: string }, now: number): void {
   if (stream.gitRepoUid !== uid) return closeStream(state, stream, now);
-  resume(state, stream, now);
+  resumeStream(state, stream, now);
 }
 
-type Outcome = Extract<Note, { kind: "handover" }>["outcome"] | "new";
+type Outcome = Extract<DeliveryNote, { kind: "handover" }>["outcome"] | "new";
 
 /** Takes over the other shards' streams of one GitRepo where they are later than ours. Returns "new" if there are none. */
-function receive(
+function adoptStreams(
   { delivery }: ShardState,
   { arrival, streams }: { arrival: Arrival; streams: readonly StreamState[] },
   now: number,
 ): Outcome {
   if (streams.length === 0) return "new";
-  const isKnown = streamsNamed(delivery, nameOf(arrival.gitRepo)).some(
+  const isKnown = listStreamsByName(delivery, formatName(arrival.gitRepo)).some(
     (it) => it.gitRepoUid === streams[0]?.gitRepoUid && it.orphanedFor !== "moved",
   );
   const later = streams.filter((it) => {
     const own = delivery.streams.get(it.key);
-    if (own !== undefined) return isLater(it, own);
+    if (own !== undefined) return isNewerStreamCopy(it, own);
     // Bundle streams get closed. If this shard has reported on the GitRepo since, an absent stream is finished, not missing.
     return it.identity.subject === "" || !isKnown || now - it.orphanedMs < handoverMaxMs;
   });
@@ -150,26 +150,26 @@ function receive(
   const isStillTheirs = later.some((it) => it.orphanedFor !== "moved");
   if (isStillTheirs && now - arrival.sinceMs < handoverMaxMs) return "awaited";
   for (const stream of later) {
-    // Count from the clock, like a new stream (queue.ts, `nextSequence`), to stay above streams that this shard has closed.
+    // Count from the clock, like a new stream (queue.ts, `takeNextSequence`), to stay above streams that this shard has closed.
     if (stream.identity.subject !== "") raiseSequence(stream, Math.floor(now / 1_000));
-    receiveStream(delivery, stream, now);
+    takeOverStream(delivery, stream, now);
   }
   return isStillTheirs ? "forced" : "taken";
 }
 
 /** The stored streams by GitRepo uid. A text is parsed only if it names one of `uids`. */
-function streamsOf(documents: readonly DeliveryDocument[], uids: ReadonlySet<string>): Map<string, StreamState[]> {
-  const texts = documents.flatMap(({ spec }) => spec.streams).filter((text) => uids.has(uidIn(text)));
+function parseStreamsByUid(documents: readonly DeliveryDocument[], uids: ReadonlySet<string>): Map<string, StreamState[]> {
+  const texts = documents.flatMap(({ spec }) => spec.streams).filter((text) => uids.has(extractUid(text)));
   return Map.groupBy(
     texts.flatMap((text) => restoreStream(text) ?? []),
     (it) => it.gitRepoUid,
   );
 }
 
-function nameOf({ namespace, name }: GitRepoReference): string {
+function formatName({ namespace, name }: GitRepoReference): string {
   return `${namespace}/${name}`;
 }
 
-function uidIn(text: string): string {
+function extractUid(text: string): string {
   return /"gitRepoUid":"([^"]*)"/.exec(text)?.[1] ?? "";
 }

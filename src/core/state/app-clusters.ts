@@ -1,26 +1,28 @@
-import { appOfBundle } from "../app/apps-on.ts";
+import { getBundleApp } from "../app/app-resolver.ts";
 import type { GitRepoView } from "../fleet/inventory.ts";
-import { ownerKeyOf } from "../fleet/platform-namespace.ts";
-import { clusterKeyOf } from "../fleet/record-key.ts";
-import { repositoryKeyOf } from "../git/parse-repository.ts";
+import { getNamespaceOwnerKey } from "../fleet/platform-namespace.ts";
+import { getClusterKey } from "../fleet/record-key.ts";
+import { parseRepositoryKey } from "../git/parse-repository.ts";
 import type { TargetSet } from "../notification/rule.ts";
 import { type AppClusters, anyApp } from "../verdict/stage.ts";
-import { withAppNames } from "./app-names.ts";
-import { type CoreState, stagingOf } from "./core-state.ts";
-import type { Staging } from "./staging.ts";
+import { addAppNames } from "./app-names.ts";
+import { type CoreState, getStageResolver } from "./core-state.ts";
+import type { StageResolver } from "./stage-resolver.ts";
 
 // An app can have a GitRepo for each cluster. So only all GitRepos of its repository together show where it runs.
 
 /** The GitRepos in which one name means one app, with their apps' names. A tenant learns nothing of another namespace. */
-export function viewsBeside(state: CoreState, view: GitRepoView): readonly GitRepoView[] {
+export function listRepositoryViews(state: CoreState, view: GitRepoView): readonly GitRepoView[] {
   const { gitRepo } = view;
-  const repository = repositoryKeyOf(gitRepo.repo);
-  const all = repository === "" ? [] : state.gitRepos.of(repository);
-  const others = all.filter((it) => it.uid !== gitRepo.uid && ownerKeyOf(it.namespace) === ownerKeyOf(gitRepo.namespace));
-  return [view, ...others.flatMap((it) => state.inventory.view(it.uid) ?? []).map((it) => withAppNames(state, it))];
+  const repository = parseRepositoryKey(gitRepo.repo);
+  const all = repository === "" ? [] : state.gitRepos.findByRepository(repository);
+  const others = all.filter(
+    (it) => it.uid !== gitRepo.uid && getNamespaceOwnerKey(it.namespace) === getNamespaceOwnerKey(gitRepo.namespace),
+  );
+  return [view, ...others.flatMap((it) => state.inventory.view(it.uid) ?? []).map((it) => addAppNames(state, it))];
 }
 
-interface Asked {
+interface AppClusterScope {
   /** Its GitRepo has the names of its apps. */
   readonly view: GitRepoView;
   readonly targets: TargetSet;
@@ -28,45 +30,53 @@ interface Asked {
 }
 
 /** Returns the value of `TargetStages.clustersOfApp`. The GitRepos of a repository share each answer until a staging changes. */
-export function findingAppClusters(state: CoreState, { view, targets: set, target: asked }: Asked): AppClusters {
+export function createAppClusterLookup(
+  state: CoreState,
+  { view, targets: set, target: requested }: AppClusterScope,
+): AppClusters {
   return (app, stage) => {
     const { gitRepo } = view;
-    const targets = set.written ?? set;
-    const place = placeKey(app, targets.targets.some((it) => it.name === asked) ? asked : "", stage);
-    const key = [repositoryKeyOf(gitRepo.repo) || gitRepo.uid, ownerKeyOf(gitRepo.namespace), targets.key, place].join("\n");
-    const keysIn = (it: GitRepoView) => clustersByPlace(it, stagingOf(state, it, targets)).get(place) ?? [];
-    const clusters = state.stagings.appClusters.get(key) ?? new Set(viewsBeside(state, view).flatMap(keysIn));
-    state.stagings.appClusters.set(key, clusters);
+    const targets = set.configured ?? set;
+    const location = getLocationKey(app, targets.targets.some((it) => it.name === requested) ? requested : "", stage);
+    const key = [
+      parseRepositoryKey(gitRepo.repo) || gitRepo.uid,
+      getNamespaceOwnerKey(gitRepo.namespace),
+      targets.key,
+      location,
+    ].join("\n");
+    const keysIn = (it: GitRepoView) => groupClustersByLocation(it, getStageResolver(state, it, targets)).get(location) ?? [];
+    const clusters = state.stageResolvers.appClusters.get(key) ?? new Set(listRepositoryViews(state, view).flatMap(keysIn));
+    state.stageResolvers.appClusters.set(key, clusters);
     return clusters;
   };
 }
 
-function placeKey(app: string, target: string, stage: string): string {
+function getLocationKey(app: string, target: string, stage: string): string {
   return `${app}\n${target}\n${stage}`;
 }
 
-/** The keys of clusters, by `placeKey`. */
-type ByPlace = ReadonlyMap<string, readonly string[]>;
+/** The keys of clusters, by `getLocationKey`. */
+type ClustersByLocation = ReadonlyMap<string, readonly string[]>;
 
 /** A cache. A GitRepo gets a new staging whenever its names or its clusters change. */
-const knownPlaces = new WeakMap<Staging, ByPlace>();
+const locationsCache = new WeakMap<StageResolver, ClustersByLocation>();
 
-function clustersByPlace({ gitRepo, bundleDeployments }: GitRepoView, staging: Staging): ByPlace {
-  const known = knownPlaces.get(staging);
-  if (known !== undefined) return known;
-  const byPlace = new Map<string, string[]>();
+function groupClustersByLocation({ gitRepo, bundleDeployments }: GitRepoView, resolver: StageResolver): ClustersByLocation {
+  const cached = locationsCache.get(resolver);
+  if (cached !== undefined) return cached;
+  const byLocation = new Map<string, string[]>();
   for (const it of bundleDeployments.values()) {
-    const target = staging.targetOn(it);
+    const target = resolver.findTarget(it);
     // The BundleDeployments of a removed Bundle stay for a moment.
     if (target === undefined || it.deleting || gitRepo.bundleApps?.byName.has(it.bundleName) === false) continue;
-    const [cluster, stage] = [clusterKeyOf(it), staging.stageOn(it, target).name];
-    for (const app of [appOfBundle(gitRepo, it.bundleName).name, anyApp]) {
-      const place = placeKey(app, target, stage);
-      const clusters = byPlace.get(place) ?? [];
+    const [cluster, stage] = [getClusterKey(it), resolver.getStage(it, target).name];
+    for (const app of [getBundleApp(gitRepo, it.bundleName).name, anyApp]) {
+      const location = getLocationKey(app, target, stage);
+      const clusters = byLocation.get(location) ?? [];
       clusters.push(cluster);
-      byPlace.set(place, clusters);
+      byLocation.set(location, clusters);
     }
   }
-  knownPlaces.set(staging, byPlace);
-  return byPlace;
+  locationsCache.set(resolver, byLocation);
+  return byLocation;
 }

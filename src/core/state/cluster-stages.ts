@@ -1,22 +1,28 @@
-import { type MatchingTarget, type StageClue, clusterStageOf, decidingClueOf, withFleetTargets } from "../app/cluster-stage.ts";
-import { type ClusterStage, unnamedCluster } from "../app/stage.ts";
+import {
+  type MatchingTarget,
+  type StageHint,
+  resolveClusterStage,
+  findDecidingHint,
+  applyFleetTargets,
+} from "../app/cluster-stage.ts";
+import { type ClusterStage, unnamedClusterStage } from "../app/stage.ts";
 import type { Inventory } from "../fleet/inventory.ts";
-import { clusterKeyOf, keyOf } from "../fleet/record-key.ts";
-import type { ClusterRecord, DeploymentPlace, StageTarget } from "../fleet/record.ts";
+import { getClusterKey, toObjectKey } from "../fleet/record-key.ts";
+import type { ClusterRecord, DeploymentLocation, StageTarget } from "../fleet/record.ts";
 import { matchesCluster } from "../notification/resolving/matches-cluster.ts";
 import type { StageSources } from "../notification/resolving/stages.ts";
-import { targetOf } from "./cluster-claims.ts";
-import { FleetTargets, type TargetsInForce } from "./fleet-targets.ts";
+import { findClusterTarget } from "./target-matcher.ts";
+import { FleetTargets, type EffectiveTargets } from "./fleet-targets.ts";
 
 /** Clusters whose last stage is remembered, for each list of sources. A full memory is cleared. */
-const rememberedMax = 20_000;
+const cachedMax = 20_000;
 
-interface Grouped {
+interface ClusterWithGroups {
   readonly cluster: ClusterRecord;
   readonly groups: ReadonlySet<string>;
 }
 
-interface Known extends Grouped {
+interface CachedStage extends ClusterWithGroups {
   readonly stage: ClusterStage;
 }
 
@@ -28,36 +34,36 @@ export class ClusterStages {
   readonly fleetTargets = new FleetTargets();
   readonly #sources: StageSources;
   readonly #inventory: Inventory;
-  #byRecord = new WeakMap<ClusterRecord, Known>();
+  #byRecord = new WeakMap<ClusterRecord, CachedStage>();
   #groupsVersion = 0;
   /** By NAMESPACE/NAME. A deleted cluster keeps its stage until its BundleDeployments are gone too. */
   readonly #last = new Map<string, ClusterRecord>();
-  readonly #shared = new Map<string, ClusterStage>();
+  readonly #interned = new Map<string, ClusterStage>();
 
   constructor(sources: StageSources, inventory: Inventory) {
     this.#sources = sources;
     this.#inventory = inventory;
   }
 
-  on(deployment: DeploymentPlace, { byBundle }: TargetsInForce): ClusterStage {
+  getForDeployment(deployment: DeploymentLocation, { byBundle }: EffectiveTargets): ClusterStage {
     const { clusterNamespace, clusterName, bundleName } = deployment;
-    const cluster = this.#inventory.cluster(clusterNamespace, clusterName) ?? this.#last.get(clusterKeyOf(deployment));
-    if (cluster === undefined) return unnamedCluster;
-    const known = this.#knownOf(cluster);
-    return this.forBundle(known.stage, known, byBundle.get(bundleName));
+    const cluster = this.#inventory.cluster(clusterNamespace, clusterName) ?? this.#last.get(getClusterKey(deployment));
+    if (cluster === undefined) return unnamedClusterStage;
+    const cached = this.#getCached(cluster);
+    return this.getForBundle(cached.stage, cached, byBundle.get(bundleName));
   }
 
   /** The cluster's stage for a bundle that has these targets. `own` is its stage without them. */
-  forBundle(own: ClusterStage, subject: Grouped, targets: readonly StageTarget[] = []): ClusterStage {
+  getForBundle(own: ClusterStage, subject: ClusterWithGroups, targets: readonly StageTarget[] = []): ClusterStage {
     const matching = own.isGuess ? targets.filter((it) => it.stage !== own.name && matchesCluster(it, subject)) : [];
-    return matching.length === 0 ? own : this.#share(withFleetTargets(own, matching));
+    return matching.length === 0 ? own : this.#intern(applyFleetTargets(own, matching));
   }
 
-  of(cluster: ClusterRecord): ClusterStage {
-    return this.#knownOf(cluster).stage;
+  getForCluster(cluster: ClusterRecord): ClusterStage {
+    return this.#getCached(cluster).stage;
   }
 
-  #knownOf(cluster: ClusterRecord): Known {
+  #getCached(cluster: ClusterRecord): CachedStage {
     const { clusterGroupsVersion } = this.#inventory;
     if (clusterGroupsVersion !== this.#groupsVersion) this.#byRecord = new WeakMap();
     this.#groupsVersion = clusterGroupsVersion;
@@ -65,35 +71,35 @@ export class ClusterStages {
   }
 
   /** The stage of a cluster with these labels and groups, such as those that it had before. */
-  ofGrouped(subject: Grouped): ClusterStage {
-    return clusterStageOf(subject.cluster, this.#targetsOf(subject));
+  compute(subject: ClusterWithGroups): ClusterStage {
+    return resolveClusterStage(subject.cluster, this.#findTargets(subject));
   }
 
-  /** See `decidingClueOf`. */
-  clueOf(cluster: ClusterRecord): StageClue | null {
-    return decidingClueOf(cluster, this.#targetsOf(this.#knownOf(cluster)));
+  /** See `findDecidingHint`. */
+  getDecidingHint(cluster: ClusterRecord): StageHint | null {
+    return findDecidingHint(cluster, this.#findTargets(this.#getCached(cluster)));
   }
 
-  #targetsOf(subject: Grouped): readonly MatchingTarget[] {
+  #findTargets(subject: ClusterWithGroups): readonly MatchingTarget[] {
     return this.#sources.lists.flatMap(({ targets: set, isOfTenant }): MatchingTarget | [] => {
-      const name = targetOf(set, subject);
+      const name = findClusterTarget(set, subject);
       return name === "" ? [] : { name, isOfTenant };
     });
   }
 
-  #read(cluster: ClusterRecord): Known {
-    if (this.#last.size >= rememberedMax) for (const it of [this.#last, this.#shared]) it.clear();
-    const grouped = { cluster, groups: this.#inventory.groupsOf(cluster) };
-    const known = { ...grouped, stage: this.#share(this.ofGrouped(grouped)) };
-    this.#last.set(keyOf(cluster.namespace, cluster.name), cluster);
-    this.#byRecord.set(cluster, known);
-    return known;
+  #read(cluster: ClusterRecord): CachedStage {
+    if (this.#last.size >= cachedMax) for (const it of [this.#last, this.#interned]) it.clear();
+    const grouped = { cluster, groups: this.#inventory.getClusterGroups(cluster) };
+    const cached = { ...grouped, stage: this.#intern(this.compute(grouped)) };
+    this.#last.set(toObjectKey(cluster.namespace, cluster.name), cluster);
+    this.#byRecord.set(cluster, cached);
+    return cached;
   }
 
-  #share(found: ClusterStage): ClusterStage {
+  #intern(found: ClusterStage): ClusterStage {
     const key = `${found.isProduction} ${found.isGuess} ${found.name}`;
-    const stage = this.#shared.get(key) ?? found;
-    this.#shared.set(key, stage);
+    const stage = this.#interned.get(key) ?? found;
+    this.#interned.set(key, stage);
     return stage;
   }
 }

@@ -1,4 +1,4 @@
-import type { AppIdentity } from "../app/apps-on.ts";
+import type { AppIdentity } from "../app/app-resolver.ts";
 import type { ClusterRecord } from "../fleet/record.ts";
 import type { Stage } from "../verdict/stage.ts";
 
@@ -7,7 +7,7 @@ export interface ClusterWatch {
   /** Infinity if no check is due. */
   dueMs: number;
   /** The time of the last check. */
-  lookedMs: number;
+  checkedMs: number;
   /** Since when this process knows the clusters. */
   syncedMs: number;
   /** How far the core's time is ahead of the system clock, by which check-ins are dated. */
@@ -17,7 +17,7 @@ export interface ClusterWatch {
   /** The uids of the clusters that had missed a check-in at the last check. No other cluster's check-in is news. */
   late: ReadonlySet<string>;
   /** The clusters whose deletion has begun since the last check. */
-  readonly departures: Departure[];
+  readonly departures: ClusterDeparture[];
   /** The gauge of silent clusters. It is empty unless the operator has turned the gauges on. */
   gauge: ClusterGauge;
 }
@@ -25,7 +25,7 @@ export interface ClusterWatch {
 /** A cluster's apps, by the uid of their GitRepo. */
 export type AppsByGitRepo = ReadonlyMap<string, readonly AppIdentity[]>;
 
-export interface Departure {
+export interface ClusterDeparture {
   readonly cluster: ClusterRecord;
   readonly apps: AppsByGitRepo;
 }
@@ -44,7 +44,7 @@ export interface ClusterSeries {
 }
 
 export function newClusterWatch(): ClusterWatch {
-  const times = { dueMs: Infinity, lookedMs: -Infinity, syncedMs: 0, aheadMs: 0 };
+  const times = { dueMs: Infinity, checkedMs: -Infinity, syncedMs: 0, aheadMs: 0 };
   return { ...times, heardMs: new Map(), late: new Set(), departures: [], gauge: { series: [], isComplete: false } };
 }
 
@@ -52,7 +52,13 @@ export function newClusterWatch(): ClusterWatch {
 const clustersPauseMs = 1_000;
 
 /** Schedules `checkClusters`, because a cluster or a rule about clusters may have changed. Only the empty shard checks them. */
-export function touchClusters({ clusterWatch, delivery }: { clusterWatch: ClusterWatch; delivery: { shard: string } }): void {
+export function scheduleClusterCheck({
+  clusterWatch,
+  delivery,
+}: {
+  clusterWatch: ClusterWatch;
+  delivery: { shard: string };
+}): void {
   if (delivery.shard !== "") return;
-  clusterWatch.dueMs = Math.min(clusterWatch.dueMs, clusterWatch.lookedMs + clustersPauseMs);
+  clusterWatch.dueMs = Math.min(clusterWatch.dueMs, clusterWatch.checkedMs + clustersPauseMs);
 }

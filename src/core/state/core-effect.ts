@@ -1,5 +1,5 @@
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
-import type { Inquiry } from "../git/inquiry.ts";
+import type { GitQuery } from "../git/query.ts";
 import type { NotificationIdentity, Problem } from "../notification/rule.ts";
 import type { SavedSpec } from "../notification/resolving/spec-in-effect.ts";
 import type { HandoverEffect } from "../shards/take-over.ts";
@@ -16,7 +16,7 @@ export interface NotificationReport {
   /** Likely mistakes that block nothing. Absent if there are none. */
   readonly warnings?: readonly Problem[];
   /** True if the Notification was never valid, and sends nothing. */
-  readonly isRefused: boolean;
+  readonly isRejected: boolean;
   /** The spec in effect, to be saved in the status. Absent if there is none. */
   readonly lastValid?: SavedSpec;
   /**
@@ -47,7 +47,7 @@ export type CoreEffect =
   | DeliveryEffect
   | HandoverEffect
   /** Answered by exactly one `answered` input. */
-  | { readonly kind: "ask"; readonly inquiry: Inquiry }
+  | { readonly kind: "ask"; readonly inquiry: GitQuery }
   /** Answered by exactly one `workloadsRead` input. No message waits for the answer. */
   | { readonly kind: "readWorkloads"; readonly read: WorkloadRead }
   /** Answered by exactly one `secretsChecked` input, with an answer for each need. */

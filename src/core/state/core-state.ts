@@ -1,6 +1,6 @@
 import type { WorkloadAccess } from "../workloads/access.ts";
 import { WorkloadReads } from "../workloads/workload-reads.ts";
-import { ClusterClaims } from "./cluster-claims.ts";
+import { TargetMatcher } from "./target-matcher.ts";
 import { type ClusterWatch, newClusterWatch } from "./cluster-watch.ts";
 import { type DeliveryState, newDeliveryState } from "../delivery/stream/state.ts";
 import { RepositoryGroups } from "../group/repository-groups.ts";
@@ -8,32 +8,32 @@ import { type GitRepoView, Inventory } from "../fleet/inventory.ts";
 import type { GitRepoReference } from "../fleet/record.ts";
 import { GitRepoIndex } from "./git-repo-index.ts";
 import { type Handover, newHandover } from "../shards/handover.ts";
-import { KnownGitByTenant } from "../git/known-git-by-tenant.ts";
-import { repositoryKeyOf } from "../git/parse-repository.ts";
+import { TenantGitCaches } from "../git/tenant-git-caches.ts";
+import { parseRepositoryKey } from "../git/parse-repository.ts";
 import type { RepositoryPolicy } from "../notification/resolving/repository-policy.ts";
 import { type NotificationSet, newNotificationSet } from "./notification-set.ts";
 import type { RolloutMemory } from "../verdict/tracking/track.ts";
 import { References } from "./references.ts";
 import type { ReportedBundles } from "./reported-bundles.ts";
-import { Wakes } from "../delivery/stream/wakes.ts";
-import { type Watched, nothingWatched } from "./watched.ts";
+import { WakeTimers } from "../delivery/stream/wake-timers.ts";
+import { type WatchCoverage, newWatchCoverage } from "./watched.ts";
 import type { FailingApp } from "../app/failing-apps.ts";
-import type { ProductionByBundle } from "../app/lone-words.ts";
-import type { GitRepoNames, ToName } from "../app/name.ts";
+import type { ProductionByBundle } from "../app/stage-guesses.ts";
+import type { GitRepoNames, NamingInput } from "../app/name.ts";
 import type { IsOwnHost } from "../destination/account.ts";
-import type { Site } from "../destination/host.ts";
-import { gitHubCom } from "../destination/hosts/github-site.ts";
-import { Stagings } from "./stagings.ts";
-import type { Staging } from "./staging.ts";
+import type { HostUrls } from "../destination/host.ts";
+import { gitHubComUrls } from "../destination/hosts/github-urls.ts";
+import { StageResolverCache } from "./stage-resolver-cache.ts";
+import type { StageResolver } from "./stage-resolver.ts";
 import type { TargetSet } from "../notification/rule.ts";
 import { Losses } from "./losses.ts";
 import type { NotificationReport } from "./core-effect.ts";
 import { SecretChecks } from "./secret-checks.ts";
 
 /** The names of a GitRepo's apps, with what they were made from (app-names.ts). */
-export interface KeptNames {
+export interface CachedAppNames {
   readonly names: GitRepoNames;
-  readonly toName: ToName;
+  readonly input: NamingInput;
   /** The number of the GitRepo's BundleDeployments. Set only if a name depends on their clusters. */
   readonly deploymentCount: number | undefined;
   /** Set only if a name depends on it. */
@@ -52,29 +52,29 @@ export interface CoreState {
    */
   readonly gitReposElsewhere: GitRepoIndex;
   /** By GitRepo uid. */
-  readonly appNames: Map<string, KeptNames>;
+  readonly appNames: Map<string, CachedAppNames>;
   readonly notifications: NotificationSet;
   readonly repositoryPolicy: RepositoryPolicy;
   readonly isOwnHost: IsOwnHost;
   /** The GitHub in Signalman's settings, for links to its pages. */
-  readonly ownSite: Site;
+  readonly ownHostUrls: HostUrls;
   /** `SIGNALMAN_BOARD_URL`; "" by default. */
   readonly boardUrl: string;
   /** `SIGNALMAN_NAME`; "" by default. */
   readonly installation: string;
   /** True if git history can be read from the host without a Notification's account. In a replay, that holds for every host. */
-  readonly canAskGitOf: (host: string) => boolean;
+  readonly canQueryGitHost: (host: string) => boolean;
   readonly losses: Losses;
-  readonly clusterClaims: ClusterClaims;
-  /** Read it with `stagingOf`. */
-  readonly stagings: Stagings;
+  readonly targetMatcher: TargetMatcher;
+  /** Read it with `getStageResolver`. */
+  readonly stageResolvers: StageResolverCache;
   /** The stages that have a history, as text, by GitRepo uid. If they change, a stream may have lost its rule. */
   readonly historyStages: Map<string, string>;
   /** By GitRepo uid, then by rule. */
   readonly reportedBundles: Map<string, Map<string, ReportedBundles>>;
   readonly clusterWatch: ClusterWatch;
-  /** The known git history. Read it only with `knownGitOf`, which checks the reader's grant. */
-  readonly knownGit: KnownGitByTenant;
+  /** The known git history. Read it only with `getGitCache`, which checks the reader's grant. */
+  readonly gitCaches: TenantGitCaches;
   readonly references: References;
   /** undefined unless the operator allows reading workloads. */
   readonly workloads: WorkloadReads | undefined;
@@ -84,18 +84,18 @@ export interface CoreState {
   readonly preflight: Preflight | undefined;
   readonly delivery: DeliveryState;
   readonly handover: Handover;
-  /** Uids of the GitRepos still to be judged. The same set as `delivery.toJudge`, which makes their messages wait. */
-  readonly toJudge: Set<string>;
-  /** When to judge a GitRepo although nothing changes. A key is its uid, or a `relabellingKey` (reconcile/await-more.ts). */
-  readonly wakes: Wakes;
-  readonly watched: Watched;
-  /** The verdicts on grouped GitRepos. Uids of groups appear beside those of GitRepos in `toJudge` and `wakes`. */
+  /** Uids of the GitRepos still to be judged. The same set as `delivery.toEvaluate`, which makes their messages wait. */
+  readonly toEvaluate: Set<string>;
+  /** When to judge a GitRepo although nothing changes. A key is its uid, or a `getRelabellingKey` (reconcile/debounce.ts). */
+  readonly wakes: WakeTimers;
+  readonly watched: WatchCoverage;
+  /** The verdicts on grouped GitRepos. Uids of groups appear beside those of GitRepos in `toEvaluate` and `wakes`. */
   readonly repositoryGroups: RepositoryGroups;
   /** When a GitRepo was judged last, by uid. */
-  readonly decided: Map<string, number>;
+  readonly evaluatedMs: Map<string, number>;
   isSynced: boolean;
   /** False if HelmOps cannot be read here: then it is unknown which of them are deleted. */
-  seesHelmOps: boolean;
+  canReadHelmOps: boolean;
   /** The GitRepos whose streams may have lost their rule or their GitRepo. `orphanStreams` checks them in this step. */
   readonly toCheckForOrphans: GitRepoReference[];
   /** True if every stream must be checked: at the start, and after a Notification has changed or a write has conflicted. */
@@ -110,16 +110,16 @@ export interface CoreState {
 export interface Preflight {
   readonly secrets: SecretChecks;
   /** The result of the last look, by the key of the Notification. One without a fault is absent. */
-  faults: ReadonlyMap<string, Foreseen>;
+  failures: ReadonlyMap<string, PreflightResult>;
 }
 
-export interface ForeseenFailure extends NonNullable<NotificationReport["failing"]> {
+export interface PreflightFailure extends NonNullable<NotificationReport["failing"]> {
   /** The errors with which the messages will be parked. */
   readonly reasons: ReadonlySet<string>;
 }
 
 /** unchecked: a Secret was not read yet, so nobody may say that the Notification delivers. */
-export type Foreseen = ForeseenFailure | "unchecked";
+export type PreflightResult = PreflightFailure | "unchecked";
 
 /** What core/active-rules/stuck-reports.ts remembers of the reports that wait. */
 interface Waits {
@@ -127,7 +127,7 @@ interface Waits {
   sinceMs: Map<string, number>;
   /** When the next waiting report will count as stuck; Infinity if none will. */
   dueMs: number;
-  /** The last error of a question about git, by tenant ("" for the shared `KnownGit`) and repository. */
+  /** The last error of a question about git, by tenant ("" for the shared `GitCache`) and repository. */
   readonly gitErrors: Map<string, string>;
 }
 
@@ -137,18 +137,18 @@ export function newCoreState({
   repositoryPolicy,
   installation = "",
   isOwnHost = () => true,
-  ownSite = gitHubCom,
+  ownHostUrls = gitHubComUrls,
   boardUrl = "",
-  canAskGitOf = () => true,
+  canQueryGitHost = () => true,
   workloadAccess,
   exportsApps = false,
-  looksAhead = false,
+  runsPreflight = false,
 }: Pick<CoreState, "repositoryPolicy"> &
-  Partial<Pick<CoreState, "installation" | "isOwnHost" | "ownSite" | "boardUrl" | "canAskGitOf">> & {
+  Partial<Pick<CoreState, "installation" | "isOwnHost" | "ownHostUrls" | "boardUrl" | "canQueryGitHost">> & {
     readonly shard: string;
     readonly workloadAccess?: WorkloadAccess | undefined;
     readonly exportsApps?: boolean;
-    readonly looksAhead?: boolean;
+    readonly runsPreflight?: boolean;
   }): CoreState {
   const delivery = newDeliveryState(shard);
   const inventory = new Inventory();
@@ -161,30 +161,30 @@ export function newCoreState({
     notifications: newNotificationSet(),
     repositoryPolicy,
     isOwnHost,
-    ownSite,
+    ownHostUrls,
     boardUrl,
     installation,
-    canAskGitOf,
+    canQueryGitHost,
     losses: new Losses(inventory),
-    clusterClaims: new ClusterClaims(),
-    stagings: new Stagings(inventory),
+    targetMatcher: new TargetMatcher(),
+    stageResolvers: new StageResolverCache(inventory),
     historyStages: new Map(),
     reportedBundles: new Map(),
     clusterWatch: newClusterWatch(),
-    knownGit: new KnownGitByTenant(),
+    gitCaches: new TenantGitCaches(),
     references: new References(),
     workloads: workloadAccess && new WorkloadReads(workloadAccess),
     failingApps: exportsApps ? new Map() : undefined,
-    preflight: looksAhead ? { secrets: new SecretChecks(), faults: new Map() } : undefined,
+    preflight: runsPreflight ? { secrets: new SecretChecks(), failures: new Map() } : undefined,
     delivery,
     handover: newHandover(),
-    toJudge: delivery.toJudge,
-    wakes: new Wakes(),
-    watched: nothingWatched(),
+    toEvaluate: delivery.toEvaluate,
+    wakes: new WakeTimers(),
+    watched: newWatchCoverage(),
     repositoryGroups: new RepositoryGroups(),
-    decided: new Map(),
+    evaluatedMs: new Map(),
     isSynced: false,
-    seesHelmOps: true,
+    canReadHelmOps: true,
     toCheckForOrphans: [],
     checksAllForOrphans: false,
     reportAtMs: 0,
@@ -193,22 +193,26 @@ export function newCoreState({
   };
 }
 
-/** The stages of a GitRepo under these targets. The view's GitRepo must have the names of its apps (`withAppNames`). */
-export function stagingOf({ stagings, notifications }: CoreState, view: GitRepoView, targets: TargetSet): Staging {
-  return stagings.of({ view, targets, sources: () => notifications.resolution.stageSourcesOf(view.gitRepo) });
+/** The stages of a GitRepo under these targets. The view's GitRepo must have the names of its apps (`addAppNames`). */
+export function getStageResolver(
+  { stageResolvers, notifications }: CoreState,
+  view: GitRepoView,
+  targets: TargetSet,
+): StageResolver {
+  return stageResolvers.get({ view, targets, sources: () => notifications.resolution.getStageSources(view.gitRepo) });
 }
 
 /** Notes that the GitRepo's rules or group may have changed. Other GitRepos of its repository may then gain or lose a context. */
 export function recheckRules({ toCheckForOrphans, notifications }: CoreState, gitRepo: GitRepoReference): void {
   toCheckForOrphans.push(gitRepo);
-  notifications.contextOwners.delete(repositoryKeyOf(gitRepo.repo));
+  notifications.contextOwners.delete(parseRepositoryKey(gitRepo.repo));
 }
 
 /** This is short because the author of a Notification is watching, but enough to batch changes. */
 const reportSoonMs = 500;
 
 /** Brings the next report on Notifications forward, after a Notification or one of its Secrets has changed. */
-export function reportSoon(state: CoreState, now: number, afterMs = reportSoonMs): void {
+export function scheduleStatusReport(state: CoreState, now: number, afterMs = reportSoonMs): void {
   state.isReportDue = true;
   state.reportAtMs = Math.min(state.reportAtMs, now + afterMs);
 }

@@ -3,7 +3,7 @@ import type { StageTarget } from "../fleet/record.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 
 /** The targets of a GitRepo's bundles that name stages. */
-export interface TargetsInForce {
+export interface EffectiveTargets {
   /** By the Bundle's name. */
   readonly byBundle: ReadonlyMap<string, readonly StageTarget[]>;
   /** True while some of them are former ones. */
@@ -16,20 +16,20 @@ export interface TargetsInForce {
  */
 export class FleetTargets {
   /** The inventory has one map of bundles for each GitRepo, for as long as that exists. */
-  readonly #carriedOut = new WeakMap<GitRepoView["bundles"], TargetsInForce["byBundle"]>();
+  readonly #applied = new WeakMap<GitRepoView["bundles"], EffectiveTargets["byBundle"]>();
 
   /** Costs O(the GitRepo's bundles), and O(its BundleDeployments) after a change of targets. */
-  of({ bundles, bundleDeployments }: GitRepoView): TargetsInForce {
+  getEffective({ bundles, bundleDeployments }: GitRepoView): EffectiveTargets {
     const byName = new Map([...bundles.values()].map((it) => [it.name, it]));
-    const written = new Map([...byName].flatMap(([name, it]) => (it.stageTargets ? [[name, it.stageTargets] as const] : [])));
-    const changed = [...(this.#carriedOut.get(bundles) ?? [])].filter(([name, it]) => !isSameValue(it, written.get(name)));
+    const configured = new Map([...byName].flatMap(([name, it]) => (it.stageTargets ? [[name, it.stageTargets] as const] : [])));
+    const changed = [...(this.#applied.get(bundles) ?? [])].filter(([name, it]) => !isSameValue(it, configured.get(name)));
     const deployed = Map.groupBy(changed.length === 0 ? [] : bundleDeployments.values(), (it) => it.bundleName);
-    const former = changed.filter(([name]) => {
+    const previous = changed.filter(([name]) => {
       const { generation, observedGeneration, desiredReady = 0 } = byName.get(name) ?? {};
       return generation !== observedGeneration || (deployed.get(name)?.length ?? 0) > desiredReady;
     });
-    this.#carriedOut.set(bundles, new Map([...written, ...former]));
-    const both = former.map(([name, it]) => [name, [...(written.get(name) ?? []), ...it]] as const);
-    return { byBundle: new Map([...written, ...both]), isProvisional: former.length > 0 };
+    this.#applied.set(bundles, new Map([...configured, ...previous]));
+    const both = previous.map(([name, it]) => [name, [...(configured.get(name) ?? []), ...it]] as const);
+    return { byBundle: new Map([...configured, ...both]), isProvisional: previous.length > 0 };
   }
 }

@@ -1,5 +1,5 @@
 import type { Inventory } from "../fleet/inventory.ts";
-import { keyOf } from "../fleet/record-key.ts";
+import { toObjectKey } from "../fleet/record-key.ts";
 import type { BundleDeploymentRecord, BundleRecord, ClusterRecord, RecordChange } from "../fleet/record.ts";
 import { isSameRecord, isSameValue } from "../fleet/same-record.ts";
 
@@ -9,7 +9,7 @@ export interface LostDeployment {
 }
 
 /** What a GitRepo has lost. Each record is the last one from before the deletion. */
-export interface Lost {
+export interface LostObjects {
   /** The Bundles whose deletion has begun since the last verdict. `deletionMs` is by the API server's clock. */
   readonly bundles: readonly { readonly bundle: BundleRecord; readonly deletionMs: number }[];
   /** The BundleDeployments of the last minute, because their watch can be ahead of the others. */
@@ -17,17 +17,17 @@ export interface Lost {
 }
 
 /** A cluster as it was before its labels or the ClusterGroups changed, and the time of that change. */
-export interface FormerCluster {
+export interface PreviousCluster {
   readonly cluster: ClusterRecord;
   readonly groups: ReadonlySet<string>;
   readonly ms: number;
 }
 
-const keptMs = 60_000;
+const retentionMs = 60_000;
 /** Labels are changed in several steps. Changes within this time count as one. */
 const oneChangeMs = 10_000;
 
-const nothingLost: Lost = { bundles: [], deployments: [] };
+const nothingLost: LostObjects = { bundles: [], deployments: [] };
 
 /** Keeps what the inventory is about to forget. Fleet deletes an object within moments, often between two verdicts. */
 export class Losses {
@@ -35,33 +35,35 @@ export class Losses {
   relabelledMs = -Infinity;
   readonly #inventory: Inventory;
   /** By GitRepo uid. */
-  readonly #lost = new Map<string, { bundles: Lost["bundles"][number][]; deployments: LostDeployment[] }>();
+  readonly #lost = new Map<string, { bundles: LostObjects["bundles"][number][]; deployments: LostDeployment[] }>();
   /** By NAMESPACE/NAME. */
-  readonly #former = new Map<string, FormerCluster>();
+  readonly #previous = new Map<string, PreviousCluster>();
 
   constructor(inventory: Inventory) {
     this.#inventory = inventory;
   }
 
   /** Call this before the inventory gets the change. */
-  note(change: RecordChange, now: number): void {
-    const before = this.#inventory.recordOf(change);
+  record(change: RecordChange, now: number): void {
+    const before = this.#inventory.getRecord(change);
     const after = change.kind === "put" ? change.record : undefined;
     if (before?.kind === "BundleDeployment") {
       const isLost = !before.deleting && (after?.kind !== "BundleDeployment" || after.deleting);
-      if (isLost) this.#of(before.bundleNamespace, before.gitRepoName)?.deployments.push({ deployment: before, ms: now });
+      if (isLost)
+        this.#getOrCreate(before.bundleNamespace, before.gitRepoName)?.deployments.push({ deployment: before, ms: now });
     } else if (before?.kind === "Bundle") {
       // A Bundle that vanishes without this step has gone in a gap of the watch, or to another shard.
-      const deletionMs = after?.kind === "Bundle" && !before.deleting && !before.isStandIn ? after.deletionMs : undefined;
-      if (deletionMs !== undefined) this.#of(before.namespace, before.gitRepoName)?.bundles.push({ bundle: before, deletionMs });
-    } else this.#noteClusters(change, now);
+      const deletionMs = after?.kind === "Bundle" && !before.deleting && !before.isTombstone ? after.deletionMs : undefined;
+      if (deletionMs !== undefined)
+        this.#getOrCreate(before.namespace, before.gitRepoName)?.bundles.push({ bundle: before, deletionMs });
+    } else this.#recordClusterChange(change, now);
   }
 
   /** What the GitRepo has lost. A Bundle is returned only once. */
-  take(uid: string, now: number): Lost {
+  take(uid: string, now: number): LostObjects {
     const lost = this.#lost.get(uid);
     if (lost === undefined) return nothingLost;
-    const deployments = lost.deployments.filter((it) => now - it.ms <= keptMs);
+    const deployments = lost.deployments.filter((it) => now - it.ms <= retentionMs);
     if (deployments.length === 0) this.#lost.delete(uid);
     else this.#lost.set(uid, { bundles: [], deployments });
     return { bundles: lost.bundles, deployments };
@@ -72,20 +74,20 @@ export class Losses {
     return this.#lost.keys();
   }
 
-  /** The BundleDeployments that the GitRepo has lost within `keptMs`. */
-  deploymentsOf(uid: string, now: number): readonly BundleDeploymentRecord[] {
-    return this.#lost.get(uid)?.deployments.flatMap((it) => (now - it.ms <= keptMs ? it.deployment : [])) ?? [];
+  /** The BundleDeployments that the GitRepo has lost within `retentionMs`. */
+  getDeployments(uid: string, now: number): readonly BundleDeploymentRecord[] {
+    return this.#lost.get(uid)?.deployments.flatMap((it) => (now - it.ms <= retentionMs ? it.deployment : [])) ?? [];
   }
 
-  formerOf({ namespace, name }: ClusterRecord): FormerCluster | undefined {
-    return this.#former.get(keyOf(namespace, name));
+  getPrevious({ namespace, name }: ClusterRecord): PreviousCluster | undefined {
+    return this.#previous.get(toObjectKey(namespace, name));
   }
 
-  forget(uid: string): void {
+  delete(uid: string): void {
     this.#lost.delete(uid);
   }
 
-  #of(namespace: string, name: string) {
+  #getOrCreate(namespace: string, name: string) {
     const gitRepo = this.#inventory.gitRepo(namespace, name);
     if (gitRepo === null || gitRepo.deleting) return undefined;
     const lost = this.#lost.get(gitRepo.uid) ?? { bundles: [], deployments: [] };
@@ -93,23 +95,25 @@ export class Losses {
     return lost;
   }
 
-  #noteClusters(change: RecordChange, now: number): void {
-    const before = this.#inventory.recordOf(change);
+  #recordClusterChange(change: RecordChange, now: number): void {
+    const before = this.#inventory.getRecord(change);
     const after = change.kind === "put" ? change.record : undefined;
     if (before?.kind === "Cluster") {
-      if (after?.kind !== "Cluster") this.#former.delete(keyOf(before.namespace, before.name));
-      else if (!isSameValue(before.labels, after.labels)) this.#noteFormer(before, now);
+      if (after?.kind !== "Cluster") this.#previous.delete(toObjectKey(before.namespace, before.name));
+      else if (!isSameValue(before.labels, after.labels)) this.#recordPrevious(before, now);
     } else if (before?.kind === "ClusterGroup" && (after === undefined || !isSameRecord(before, after))) {
       // A new group takes no cluster from anywhere.
-      for (const it of this.#inventory.clusters()) if (it.namespace === before.namespace) this.#noteFormer(it, now);
+      for (const it of this.#inventory.clusters()) if (it.namespace === before.namespace) this.#recordPrevious(it, now);
     }
   }
 
-  #noteFormer(cluster: ClusterRecord, ms: number): void {
+  #recordPrevious(cluster: ClusterRecord, ms: number): void {
     this.relabelledMs = ms;
-    const known = this.formerOf(cluster);
-    const former =
-      known !== undefined && ms - known.ms <= oneChangeMs ? known : { cluster, groups: this.#inventory.groupsOf(cluster) };
-    this.#former.set(keyOf(cluster.namespace, cluster.name), { ...former, ms });
+    const known = this.getPrevious(cluster);
+    const previous =
+      known !== undefined && ms - known.ms <= oneChangeMs
+        ? known
+        : { cluster, groups: this.#inventory.getClusterGroups(cluster) };
+    this.#previous.set(toObjectKey(cluster.namespace, cluster.name), { ...previous, ms });
   }
 }

@@ -1,11 +1,11 @@
 import type { NotificationProblem } from "../notification/schema/notification.ts";
 import type { ContextOwners } from "../notification/resolving/context-owner.ts";
-import { type KnownRules, type Resolution, resolveRules } from "../notification/resolving/resolve.ts";
+import { type RuleCache, type RuleResolution, resolveRules } from "../notification/resolving/resolve.ts";
 import type { NotificationIdentity } from "../notification/rule.ts";
-import type { Candidates, InEffect } from "../notification/resolving/spec-in-effect.ts";
+import type { SpecCandidates, EffectiveSpec } from "../notification/resolving/spec-in-effect.ts";
 import type { NotificationWarning } from "./core-effect.ts";
 
-export interface KnownNotification extends Candidates, InEffect {
+export interface KnownNotification extends SpecCandidates, EffectiveSpec {
   /** When this process last delivered one of its messages; 0 if never. A stream may be deleted before the next report. */
   lastSentMs: number;
   /** The last report, as JSON; "" before the first. */
@@ -14,12 +14,12 @@ export interface KnownNotification extends Candidates, InEffect {
 
 /** All Notifications and their rules, which are resolved again when a Notification changes. */
 export interface NotificationSet {
-  /** By `keyOf`. */
+  /** By `getNotificationKey`. */
   readonly known: Map<string, KnownNotification>;
-  /** The Notifications that have changed since `resolution` was made, by `keyOf`. */
+  /** The Notifications that have changed since `resolution` was made, by `getNotificationKey`. */
   readonly edited: Map<string, NotificationIdentity>;
-  resolution: Resolution;
-  readonly knownRules: KnownRules;
+  resolution: RuleResolution;
+  readonly knownRules: RuleCache;
   /** The namespaces in which this process has ever seen a Cluster or a GitRepo. Their status contexts stay reserved. */
   readonly workspaces: Set<string>;
   /** The last labels of the GitRepos that this process saw deleted, by `namespace/name`. They select the last messages' rules. */
@@ -49,6 +49,6 @@ export function newNotificationSet(): NotificationSet {
   };
 }
 
-export function keyOf({ kind, namespace, name }: NotificationIdentity): string {
+export function getNotificationKey({ kind, namespace, name }: NotificationIdentity): string {
   return `${kind}/${namespace}/${name}`;
 }

@@ -16,12 +16,12 @@ export class References {
     this.#byUid.set(uid, [...(this.#byUid.get(uid) ?? []), reference]);
   }
 
-  forget(uid: string): void {
+  delete(uid: string): void {
     this.#byUid.delete(uid);
   }
 
   /** The GitRepos and rules that read the history of an application's repository. */
-  readersOf(repository: string): readonly { readonly uid: string; readonly rule: Rule }[] {
+  findReaders(repository: string): readonly { readonly uid: string; readonly rule: Rule }[] {
     return [...this.#byUid].flatMap(([uid, all]) =>
       all.filter((it) => it.repository === repository).map(({ rule }) => ({ uid, rule })),
     );

@@ -2,13 +2,13 @@ import { expect, test } from "vitest";
 import { notification, workspace } from "../../../bench/rollout-objects.ts";
 import { newCoreState } from "./core-state.ts";
 import { openStream } from "../delivery/stream/state.ts";
-import { anyRepository } from "../notification/resolving/repository-policy.ts";
-import { ruleForDeletedGitRepo } from "./rule-for-deleted-git-repo.ts";
+import { allowAnyRepository } from "../notification/resolving/repository-policy.ts";
+import { findDeletedGitRepoRule } from "./rule-for-deleted-git-repo.ts";
 import type { CoreInput } from "../step.ts";
 import { stepUnsynced } from "../../../test/support/samples/step-unsynced.ts";
 import { changeStream } from "../delivery/stream/change.ts";
-import { identityOf } from "../delivery/stream/stream.ts";
-import { project } from "../fleet/project.ts";
+import { buildStreamIdentity } from "../delivery/stream/stream.ts";
+import { projectObject } from "../fleet/project.ts";
 
 const noticed = (url: string, { generation, suspend = false }: { generation: number; suspend?: boolean }): CoreInput => {
   const object = notification([{ name: "hook", webhook: { url } }]);
@@ -17,17 +17,17 @@ const noticed = (url: string, { generation, suspend = false }: { generation: num
 };
 
 test("a deleted GitRepo's final message uses the current Notification, and waits while that is suspended or gone", () => {
-  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   const change = (input: CoreInput) => stepUnsynced(state, [input], 1_000);
   change(noticed("https://hooks.example.com/former", { generation: 1 }));
-  const [rule] = state.notifications.resolution.clusterRulesOf(workspace);
+  const [rule] = state.notifications.resolution.getClusterRules(workspace);
   if (rule === undefined) throw new Error("no rule");
   const identity = { notification: rule.notification, destination: "hook", gitRepoNamespace: workspace, gitRepoName: "shop" };
   const stream = openStream(state.delivery, { ...identity, target: "", subject: "" });
   changeStream(stream, { repo: "https://github.com/acme/shop.git" });
   changeStream(stream, { rule });
   const last = () => {
-    const { config, suspended } = ruleForDeletedGitRepo(state, stream) ?? {};
+    const { config, suspended } = findDeletedGitRepoRule(state, stream) ?? {};
     return [config?.type === "webhook" ? config.url : config?.type, suspended];
   };
   change(noticed("https://hooks.example.com/now", { generation: 2 }));
@@ -39,25 +39,25 @@ test("a deleted GitRepo's final message uses the current Notification, and waits
 });
 
 test("the final message is sent after a restart even if the Notification selects by labels, which are lost", () => {
-  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   const object = notification([{ name: "hook", webhook: { url: "https://hooks.example.com/now" } }]);
   const spec = { ...object.spec, gitRepos: { selector: { matchLabels: { team: "shop" } } } };
   stepUnsynced(state, [{ kind: "notification", change: { kind: "put", object: { ...object, spec } } }], 1_000);
-  const [rule] = state.notifications.resolution.clusterRulesOf(workspace);
+  const [rule] = state.notifications.resolution.getClusterRules(workspace);
   if (rule === undefined) throw new Error("no rule");
   const identity = { notification: rule.notification, destination: "hook", gitRepoNamespace: workspace, gitRepoName: "shop" };
   const stream = openStream(state.delivery, { ...identity, target: "", subject: "" });
   expect(stream.rule).toBeNull();
-  expect(ruleForDeletedGitRepo(state, stream)).toMatchObject({ destination: "hook", suspended: false });
+  expect(findDeletedGitRepoRule(state, stream)).toMatchObject({ destination: "hook", suspended: false });
 });
 
 test("the final message goes to an override that had selected the GitRepo by a label", () => {
-  const state = newCoreState({ shard: "", repositoryPolicy: anyRepository });
+  const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   const own = notification([{ name: "hook", webhook: { url: "https://hooks.example.com/shop" } }]);
   const labels = { team: "shop" };
   const spec = { ...own.spec, overrides: own.metadata.name, gitRepos: { selector: { matchLabels: labels } } };
   const object = { ...own, metadata: { ...own.metadata, name: "of-shop" }, spec };
-  const record = project({
+  const record = projectObject({
     kind: "GitRepo",
     metadata: { uid: "u", name: "shop", namespace: workspace, labels },
     spec: { repo: "r" },
@@ -69,7 +69,7 @@ test("the final message goes to an override that had selected the GitRepo by a l
     { kind: "fleet", change: { kind: "remove", recordKind: "GitRepo", uid: "u" } },
   ];
   stepUnsynced(state, inputs, 1_000);
-  const [rule] = state.notifications.resolution.clusterRulesOf(workspace);
-  const stream = openStream(state.delivery, identityOf(rule!, { namespace: workspace, name: "shop" }, ""));
-  expect(ruleForDeletedGitRepo(state, stream)?.config).toMatchObject({ url: "https://hooks.example.com/shop" });
+  const [rule] = state.notifications.resolution.getClusterRules(workspace);
+  const stream = openStream(state.delivery, buildStreamIdentity(rule!, { namespace: workspace, name: "shop" }, ""));
+  expect(findDeletedGitRepoRule(state, stream)?.config).toMatchObject({ url: "https://hooks.example.com/shop" });
 });

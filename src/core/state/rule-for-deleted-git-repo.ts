@@ -1,28 +1,29 @@
 import type { CoreState } from "./core-state.ts";
 import type { StreamIdentity, StreamState } from "../delivery/stream/stream.ts";
-import { asksToFollow, isFollowed } from "../delivery/stream/followed.ts";
+import { shouldFollowSubject, isFollowedSubject } from "../delivery/stream/followed-subjects.ts";
 import { selectsWithLabels } from "../notification/resolving/match.ts";
 import type { Rule } from "../notification/rule.ts";
-import { keyOf } from "./notification-set.ts";
-import { isHistory } from "../notification/resolving/context-conflicts.ts";
-import { withStageTargets } from "./staging.ts";
+import { getNotificationKey } from "./notification-set.ts";
+import { isHistoryRule } from "../notification/resolving/context-conflicts.ts";
+import { addStageTargets } from "./stage-resolver.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
-import { forgetOldest } from "../git/forget-oldest.ts";
+import { evictOldest } from "../git/evict-oldest.ts";
 import { limits } from "../limits.ts";
-import { familyNameOf } from "../notification/resolving/chains.ts";
+import { getFamilyName } from "../notification/resolving/chains.ts";
 
 /**
  * The rule for a stream's last messages after its GitRepo was deleted; null if none is known. Prefers the Notification's current
  * rule to the stream's last one, whose address may be out of date. The result is suspended if its Notification or destination is
  * suspended or gone.
  */
-export function ruleForDeletedGitRepo(state: CoreState, { rule, identity, repo }: StreamState): Rule | null {
-  const current = currentRule(state, { ...identity, repo });
+export function findDeletedGitRepoRule(state: CoreState, { rule, identity, repo }: StreamState): Rule | null {
+  const current = findCurrentRule(state, { ...identity, repo });
   const last = current ?? rule;
   if (last === null) return null;
   const { subject, gitRepoNamespace: namespace } = identity;
-  if (isFollowed(subject) && !(asksToFollow(last, subject) && state.repositoryPolicy({ namespace, repo }))) return null;
-  const inNamespace = current ?? ruleAmong(state.notifications.resolution.clusterRulesOf(namespace), identity);
+  if (isFollowedSubject(subject) && !(shouldFollowSubject(last, subject) && state.repositoryPolicy({ namespace, repo })))
+    return null;
+  const inNamespace = current ?? findStreamRule(state.notifications.resolution.getClusterRules(namespace), identity);
   const suspended = inNamespace?.suspended ?? true;
   return last.suspended === suspended ? last : { ...last, suspended };
 }
@@ -30,40 +31,40 @@ export function ruleForDeletedGitRepo(state: CoreState, { rule, identity, repo }
 /** Keeps the labels of a GitRepo that was just deleted. */
 export function keepLastLabels({ notifications: { lastLabels } }: CoreState, { namespace, name, labels }: GitRepoRecord): void {
   lastLabels.set(`${namespace}/${name}`, labels);
-  forgetOldest(lastLabels, limits.gitReposKnownMax);
+  evictOldest(lastLabels, limits.cachedGitReposMax);
 }
 
 /**
  * The rule that the GitRepo would have now. After a restart its labels are unknown. The stream then proves that they matched the
  * Notification that has its destination, unless several could be that one.
  */
-function currentRule({ notifications }: CoreState, identity: StreamIdentity & { repo: string }): Rule | undefined {
+function findCurrentRule({ notifications }: CoreState, identity: StreamIdentity & { repo: string }): Rule | undefined {
   const { resolution, lastLabels } = notifications;
   const { gitRepoNamespace: namespace, gitRepoName: name, repo, notification } = identity;
   const labels = lastLabels.get(`${namespace}/${name}`);
   const gitRepo = { namespace, name, labels: labels ?? {}, repo, branch: "", revision: "" };
-  const found = ruleAmong(resolution.rulesOf(gitRepo).rules, identity);
+  const found = findStreamRule(resolution.getRules(gitRepo).rules, identity);
   if (labels !== undefined) return found;
   const byLabels = resolution.levels
-    .in(namespace)
-    .filter((it) => familyNameOf(it) === notification.name && selectsWithLabels(it, gitRepo));
-  const own = byLabels.filter((it) => keyOf(it.identity) === keyOf(notification));
+    .listVisibleIn(namespace)
+    .filter((it) => getFamilyName(it) === notification.name && selectsWithLabels(it, gitRepo));
+  const own = byLabels.filter((it) => getNotificationKey(it.identity) === getNotificationKey(notification));
   const proven = found === undefined && byLabels.length === 1 ? byLabels : own;
   if (proven.length === 0) return found;
-  const selecting = new Set([...proven, ...resolution.levels.selecting(gitRepo)]);
-  return ruleAmong(resolution.rulesUnder([...selecting], gitRepo).rules, identity);
+  const selecting = new Set([...proven, ...resolution.levels.findSelecting(gitRepo)]);
+  return findStreamRule(resolution.getRulesForLevels([...selecting], gitRepo).rules, identity);
 }
 
 /** The history of a stage that clusters gave has no written rule of its own. */
-function ruleAmong(rules: readonly Rule[], identity: StreamIdentity): Rule | undefined {
+function findStreamRule(rules: readonly Rule[], identity: StreamIdentity): Rule | undefined {
   const { target } = identity;
-  const own = rules.find((it) => isRuleOf(it, identity));
-  const whole = own ? undefined : rules.find((it) => isHistory(it) && isRuleOf(it, { ...identity, target: "" }));
-  return own ?? (whole && { ...whole, target, targets: withStageTargets(whole.targets, [target]) });
+  const own = rules.find((it) => isRuleForStream(it, identity));
+  const whole = own ? undefined : rules.find((it) => isHistoryRule(it) && isRuleForStream(it, { ...identity, target: "" }));
+  return own ?? (whole && { ...whole, target, targets: addStageTargets(whole.targets, [target]) });
 }
 
 /** True if the stream of that identity belongs to the rule, provided that its GitRepo is selected. */
-export function isRuleOf(rule: Rule, identity: Pick<StreamIdentity, "notification" | "destination" | "target">): boolean {
+export function isRuleForStream(rule: Rule, identity: Pick<StreamIdentity, "notification" | "destination" | "target">): boolean {
   const [one, other] = [rule.notification, identity.notification];
   return (
     rule.destination === identity.destination &&

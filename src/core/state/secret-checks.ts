@@ -3,7 +3,7 @@ import type { SecretNeed } from "./secret-needs.ts";
 /** A Secret that works is read this often, so that its loss is noticed before the next message. */
 const recheckMs = 60_000;
 /** A Secret that does not work is read more often. With the pause between two statuses, a repair then shows within a minute. */
-const recheckFaultMs = 15_000;
+const recheckFailedMs = 15_000;
 /** The needs in one effect. They are read one after the other, so that many tenants make no burst on the API server. */
 const needsInCheckMax = 10;
 
@@ -11,9 +11,9 @@ const needsInCheckMax = 10;
 export type SecretCheck = { readonly kind: "usable" } | { readonly kind: "unusable" | "unknown"; readonly reason: string };
 
 /** By `SecretNeed.key`. */
-export type SecretAnswers = ReadonlyMap<string, SecretCheck>;
+export type SecretResults = ReadonlyMap<string, SecretCheck>;
 
-interface Known {
+interface SecretState {
   readonly need: SecretNeed;
   /** null until the first answer. */
   check: SecretCheck | null;
@@ -23,20 +23,20 @@ interface Known {
 /** What is known of the Secrets that the rules need, and when each is read again. At most one effect is in flight. */
 export class SecretChecks {
   /** By `SecretNeed.key`. */
-  #known = new Map<string, Known>();
+  #states = new Map<string, SecretState>();
   #isInFlight = false;
   #dueMs = Infinity;
 
   /** Follows exactly these needs from now on. A new one is due at once. */
-  follow(needs: Iterable<SecretNeed>): void {
-    const before = this.#known;
-    this.#known = new Map([...needs].map((need) => [need.key, before.get(need.key) ?? { need, check: null, dueMs: 0 }]));
+  setNeeds(needs: Iterable<SecretNeed>): void {
+    const before = this.#states;
+    this.#states = new Map([...needs].map((need) => [need.key, before.get(need.key) ?? { need, check: null, dueMs: 0 }]));
     this.#schedule();
   }
 
   /** null until the need was read once. */
-  checkOf({ key }: SecretNeed): SecretCheck | null {
-    return this.#known.get(key)?.check ?? null;
+  getCheck({ key }: SecretNeed): SecretCheck | null {
+    return this.#states.get(key)?.check ?? null;
   }
 
   /** The time of the next check; Infinity while one is in flight. */
@@ -48,21 +48,24 @@ export class SecretChecks {
   takeDue(now: number): readonly SecretNeed[] {
     if (now < this.dueMs) return [];
     this.#isInFlight = true;
-    const due = [...this.#known.values()].filter((it) => it.dueMs <= now).sort((one, other) => one.dueMs - other.dueMs);
+    const due = [...this.#states.values()].filter((it) => it.dueMs <= now).sort((one, other) => one.dueMs - other.dueMs);
     return due.slice(0, needsInCheckMax).map((it) => it.need);
   }
 
   /** Takes the answers, and returns each check that has changed with the one before it. */
-  answer(answers: SecretAnswers, now: number): readonly { readonly before: SecretCheck | null; readonly after: SecretCheck }[] {
+  applyResults(
+    results: SecretResults,
+    now: number,
+  ): readonly { readonly before: SecretCheck | null; readonly after: SecretCheck }[] {
     this.#isInFlight = false;
-    const changes = [...answers].flatMap(([key, answer]) => {
-      const known = this.#known.get(key);
+    const changes = [...results].flatMap(([key, result]) => {
+      const known = this.#states.get(key);
       if (known === undefined) return [];
       const before = known.check;
       // An outage of the API server says nothing about a Secret, so the last real answer stays.
-      const after = answer.kind === "unknown" ? (before ?? answer) : answer;
+      const after = result.kind === "unknown" ? (before ?? result) : result;
       known.check = after;
-      known.dueMs = now + (answer.kind === "usable" ? recheckMs : recheckFaultMs);
+      known.dueMs = now + (result.kind === "usable" ? recheckMs : recheckFailedMs);
       return JSON.stringify(before) === JSON.stringify(after) ? [] : { before, after };
     });
     this.#schedule();
@@ -70,14 +73,14 @@ export class SecretChecks {
   }
 
   /** Reads the need again soon, because a message has just failed for one of its Secrets. */
-  doubt({ key }: SecretNeed, now: number): void {
-    const known = this.#known.get(key);
+  recheckSoon({ key }: SecretNeed, now: number): void {
+    const known = this.#states.get(key);
     if (known === undefined) return;
-    known.dueMs = Math.min(known.dueMs, now + recheckFaultMs);
+    known.dueMs = Math.min(known.dueMs, now + recheckFailedMs);
     this.#dueMs = Math.min(this.#dueMs, known.dueMs);
   }
 
   #schedule(): void {
-    this.#dueMs = [...this.#known.values()].reduce((soonestMs, it) => Math.min(soonestMs, it.dueMs), Infinity);
+    this.#dueMs = [...this.#states.values()].reduce((soonestMs, it) => Math.min(soonestMs, it.dueMs), Infinity);
   }
 }

@@ -10,28 +10,28 @@ export type WebhookSecrets = Pick<WebhookConfig, "urlSecret" | "auth" | "signing
 export type SecretNeed = { readonly key: string } & ({ readonly webhook: WebhookSecrets } | { readonly account: HostAccount });
 
 /** The rule's need; null if it reads no Secret. Rules that read the same Secrets in the same way have the same `key`. */
-export function secretNeedOf({ config, account }: Pick<Rule, "config" | "account">): SecretNeed | null {
+export function getSecretNeed({ config, account }: Pick<Rule, "config" | "account">): SecretNeed | null {
   if (isOnHost(config)) return account === null ? null : { key: JSON.stringify(account), account };
   if (!isWebhook(config)) return null;
   const { urlSecret, auth, signing, tls } = config;
   const webhook = { urlSecret, auth, signing, tls };
-  return secretsOfWebhook(webhook).length === 0 ? null : { key: JSON.stringify(webhook), webhook };
+  return listWebhookSecrets(webhook).length === 0 ? null : { key: JSON.stringify(webhook), webhook };
 }
 
 /** Each key of each Secret that the need reads. */
-export function secretsOf(need: SecretNeed): readonly SecretReference[] {
-  if ("webhook" in need) return secretsOfWebhook(need.webhook);
+export function listNeededSecrets(need: SecretNeed): readonly SecretReference[] {
+  if ("webhook" in need) return listWebhookSecrets(need.webhook);
   const { credentials, ca } = need.account;
   const own = credentials.kind === "token" ? [credentials.token] : [credentials.appId, credentials.privateKey];
   return ca === undefined ? own : [...own, ca];
 }
 
-function secretsOfWebhook({ urlSecret, auth, signing, tls }: WebhookSecrets): readonly SecretReference[] {
+function listWebhookSecrets({ urlSecret, auth, signing, tls }: WebhookSecrets): readonly SecretReference[] {
   const ofTls = [tls?.ca, tls?.client?.certificate, tls?.client?.key];
-  return [urlSecret, ...secretsOfAuth(auth), signing?.current, signing?.previous, ...ofTls].flatMap((it) => it ?? []);
+  return [urlSecret, ...listAuthSecrets(auth), signing?.current, signing?.previous, ...ofTls].flatMap((it) => it ?? []);
 }
 
-function secretsOfAuth(auth: WebhookAuth): readonly SecretReference[] {
+function listAuthSecrets(auth: WebhookAuth): readonly SecretReference[] {
   if (auth.kind === "none") return [];
   return auth.kind === "basic" ? [auth.username, auth.password] : [auth.secret];
 }

@@ -1,19 +1,19 @@
-import type { WatchedSpan } from "../gate/observation.ts";
-import { Wakes } from "../delivery/stream/wakes.ts";
+import type { WatchedInterval } from "../gate/observation.ts";
+import { WakeTimers } from "../delivery/stream/wake-timers.ts";
 
 /** The time span that the watches are known to cover. Gates count by it, because the clock also runs while a watch is cut. */
-export interface Watched {
-  span: WatchedSpan;
+export interface WatchCoverage {
+  interval: WatchedInterval;
   /**
-   * GitRepos to judge once `span` reaches their time, and `clustersWake`. At `soonestMs`, the caller of the core tests whether a quiet watch is
-   * alive.
+   * GitRepos to judge once `interval` reaches their time, and `clustersWakeKey`. At `soonestMs`, the caller of the core tests
+   * whether a quiet watch is alive.
    */
-  readonly wakes: Wakes;
+  readonly wakes: WakeTimers;
 }
 
 /** The key of the next check of all clusters. No uid has a space. */
-export const clustersWake = "all clusters";
+export const clustersWakeKey = "all clusters";
 
-export function nothingWatched(): Watched {
-  return { span: { fromMs: Infinity, untilMs: 0 }, wakes: new Wakes() };
+export function newWatchCoverage(): WatchCoverage {
+  return { interval: { fromMs: Infinity, untilMs: 0 }, wakes: new WakeTimers() };
 }

@@ -1,4 +1,4 @@
-import { fieldNames, type ValueShape } from "./shape.ts";
+import { listFieldNames, type ValueShape } from "./shape.ts";
 import type { CallExpression, HelperName } from "./syntax.ts";
 
 /** The static shapes of a helper's arguments; null for an argument that was already refused. */
@@ -9,7 +9,7 @@ const number: ValueShape = { kind: "number" };
 const boolean: ValueShape = { kind: "boolean" };
 
 /** The shape of a helper's result, for arguments of these shapes. */
-export function resultOf(helper: HelperName, [one = null]: Shapes): ValueShape | null {
+export function getHelperResultShape(helper: HelperName, [one = null]: Shapes): ValueShape | null {
   switch (helper) {
     case "json":
     case "md":
@@ -32,15 +32,19 @@ export function resultOf(helper: HelperName, [one = null]: Shapes): ValueShape |
 }
 
 /** The error message for a helper's arguments; "" if they are valid. The last parameter has their text in the template. */
-export function callComplaint(call: CallExpression, [one = null, other = null]: Shapes, [name = ""]: readonly string[]): string {
+export function checkHelperCall(
+  call: CallExpression,
+  [one = null, other = null]: Shapes,
+  [name = ""]: readonly string[],
+): string {
   const { helper } = call;
   if (one === null || helper === "json") return "";
   if (one.kind === "object") {
-    const [field = "…"] = fieldNames(one);
-    return `${helper} takes ${takes[helper] ?? "a string"}, but "${name}" is an object. Use one of its fields: ${name}.${field}.`;
+    const [field = "…"] = listFieldNames(one);
+    return `${helper} takes ${acceptedTypes[helper] ?? "a string"}, but "${name}" is an object. Use one of its fields: ${name}.${field}.`;
   }
-  if (helper === "cut" || helper === "more") return cutComplaint(call, { one, other, name });
-  if (helper === "eq" || helper === "lt" || helper === "gt") return comparisonComplaint(call, { one, other, name });
+  if (helper === "cut" || helper === "more") return checkCut(call, { one, other, name });
+  if (helper === "eq" || helper === "lt" || helper === "gt") return checkComparison(call, { one, other, name });
   return "";
 }
 
@@ -53,10 +57,10 @@ interface TwoArguments {
 }
 
 /** Checks `cut x n` and `more x n`: x must be a value that the helper can shorten, and n a count. */
-function cutComplaint({ helper, parameters }: CallExpression, { one, other, name }: TwoArguments): string {
-  if (helper === "more" && one.kind !== "list") return `more takes a list, but "${name}" is ${aKind(one)}.`;
+function checkCut({ helper, parameters }: CallExpression, { one, other, name }: TwoArguments): string {
+  if (helper === "more" && one.kind !== "list") return `more takes a list, but "${name}" is ${describeTemplateType(one)}.`;
   if (helper === "cut" && one.kind !== "list" && one.kind !== "text")
-    return `cut takes a string or a list, but "${name}" is ${aKind(one)}.`;
+    return `cut takes a string or a list, but "${name}" is ${describeTemplateType(one)}.`;
   if (other === null) return "";
   const [, count] = parameters;
   const isCount = count?.kind === "literal" ? Number.isInteger(count.value) && Number(count.value) >= 0 : other.kind === "number";
@@ -64,16 +68,20 @@ function cutComplaint({ helper, parameters }: CallExpression, { one, other, name
 }
 
 /** Checks `eq`, `lt` and `gt`: both arguments must be of one kind. Only `eq` may also compare a value with null. */
-function comparisonComplaint({ helper }: CallExpression, { one, other, name }: TwoArguments): string {
+function checkComparison({ helper }: CallExpression, { one, other, name }: TwoArguments): string {
   if (one.kind === "list") return `${helper} does not compare lists. Compare ${name}.length with a number.`;
   const isNothing = helper === "eq" && (one.kind === "nothing" || other?.kind === "nothing");
   if (other === null || isNothing || one.kind === other.kind) return "";
-  return `This compares ${aKind(one)} with ${aKind(other)}, which are never equal. Put strings in quotes, but not numbers.`;
+  return `This compares ${describeTemplateType(one)} with ${describeTemplateType(other)}, which are never equal. Put strings in quotes, but not numbers.`;
 }
 
-const takes: Partial<Record<HelperName, string>> = { cut: "a string or a list", more: "a list", eq: "a string or a number" };
+const acceptedTypes: Partial<Record<HelperName, string>> = {
+  cut: "a string or a list",
+  more: "a list",
+  eq: "a string or a number",
+};
 
-export function aKind({ kind }: ValueShape): string {
+export function describeTemplateType({ kind }: ValueShape): string {
   const kinds = {
     text: "a string",
     number: "a number",

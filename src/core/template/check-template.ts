@@ -1,10 +1,10 @@
-import { type ContentType, type Escaping, escapings, rawRefusal } from "./escaping.ts";
-import { afterJson, isSameJsonPosition, type JsonPosition, jsonRefusal, jsonStart } from "./json-position.ts";
-import { aKind, callComplaint, resultOf } from "./check-call.ts";
-import { jsonTrial } from "./json-trial.ts";
+import { type ContentType, type Escaping, escapings, checkRawOutput } from "./escaping.ts";
+import { advanceJsonPosition, isSameJsonPosition, type JsonPosition, checkJsonInsertion, jsonStart } from "./json-position.ts";
+import { describeTemplateType, checkHelperCall, getHelperResultShape } from "./check-call.ts";
+import { dryRunJsonTemplate } from "./json-dry-run.ts";
 import { parseTemplate } from "./parse-template.ts";
-import { contextShape, fieldNames, fieldOf, fullNames, type ValueShape, streamShape } from "./shape.ts";
-import { nearest } from "../text/suggest.ts";
+import { contextShape, listFieldNames, getFieldShape, listFullFieldNames, type ValueShape, streamShape } from "./shape.ts";
+import { findClosestMatch } from "../text/suggest.ts";
 import type { ConditionNode, ContextNode, Expression, OutputNode, PathExpression, TextPosition, Template } from "./syntax.ts";
 import type { TemplateProblem, TemplateProblemCode } from "./template-problem.ts";
 
@@ -19,25 +19,25 @@ export function checkTemplate(
   const { template, problems } = parseTemplate(source);
   const escaping = escapings[contentType];
   const checker = new Checker({ escaping, root: shape, problems });
-  const end = checker.nodes(template, { contexts: [shape], isInEach: 0 }, jsonStart);
+  const end = checker.checkNodes(template, { contexts: [shape], eachDepth: 0 }, jsonStart);
   if (escaping === "json" && problems.length === 0 && end.isInString)
     checker.add("TemplateJson", { line: 1, column: 1 }, "The body ends inside a string: a quote is missing.");
-  const trial = escaping === "json" && checker.problems.length === 0 ? jsonTrial(template, shape) : null;
-  if (trial !== null) checker.problems.push(trial);
+  const renderProblem = escaping === "json" && checker.problems.length === 0 ? dryRunJsonTemplate(template, shape) : null;
+  if (renderProblem !== null) checker.problems.push(renderProblem);
   return checker.problems.toSorted((a, b) => a.line - b.line || a.column - b.column);
 }
 
 /** The fields that a valid template reads, each with its first use. A field is known by its own object within `shape`. */
-export function fieldsReadBy(source: string, shape: ValueShape): ReadonlyMap<ValueShape, TextPosition> {
+export function findTemplateReads(source: string, shape: ValueShape): ReadonlyMap<ValueShape, TextPosition> {
   const checker = new Checker({ escaping: escapings["text/plain"], root: shape, problems: [] });
-  checker.nodes(parseTemplate(source).template, { contexts: [shape], isInEach: 0 }, jsonStart);
+  checker.checkNodes(parseTemplate(source).template, { contexts: [shape], eachDepth: 0 }, jsonStart);
   return checker.reads;
 }
 
 /** `contexts[0]` is the shape of `this`. A shape is null if its expression was already refused. */
 interface Scope {
   readonly contexts: readonly (ValueShape | null)[];
-  readonly isInEach: number;
+  readonly eachDepth: number;
 }
 
 class Checker {
@@ -53,12 +53,12 @@ class Checker {
   }
 
   /** Checks a sequence of nodes. Takes the JSON position before them and returns the position after them. */
-  nodes(nodes: Template, scope: Scope, json: JsonPosition): JsonPosition {
+  checkNodes(nodes: Template, scope: Scope, json: JsonPosition): JsonPosition {
     let position = json;
     for (const node of nodes) {
-      if (node.kind === "content") position = afterJson(position, node.text);
-      else if (node.kind === "output") this.#output(node, scope, position);
-      else position = this.#block(node, scope, position);
+      if (node.kind === "content") position = advanceJsonPosition(position, node.text);
+      else if (node.kind === "output") this.#checkOutput(node, scope, position);
+      else position = this.#checkBlock(node, scope, position);
     }
     return position;
   }
@@ -67,32 +67,32 @@ class Checker {
     this.problems.push({ code, line, column, message });
   }
 
-  #output(node: OutputNode, scope: Scope, json: JsonPosition): void {
-    const shape = this.#expression(node.value, scope);
+  #checkOutput(node: OutputNode, scope: Scope, json: JsonPosition): void {
+    const shape = this.#checkExpression(node.value, scope);
     if (shape?.kind === "object") {
-      const text = textOf(node.value);
-      const [first] = fieldNames(shape);
+      const text = formatExpression(node.value);
+      const [first] = listFieldNames(shape);
       const hint = `Use one of its fields (${first === undefined ? "" : `${text === "." ? "" : `${text}.`}${first}, …`}), or use {{json ${text}}}.`;
       this.add("TemplateType", node.position, `"${text}" is an object, which cannot be printed. ${hint}`);
     }
-    const raw = node.raw ? rawRefusal(this.#escaping) : null;
-    if (raw !== null) {
-      this.add(raw.code, node.position, raw.message);
+    const rawError = node.raw ? checkRawOutput(this.#escaping) : null;
+    if (rawError !== null) {
+      this.add(rawError.code, node.position, rawError.message);
       return;
     }
     if (this.#escaping !== "json") return;
     const isJson = node.value.kind === "call" && node.value.helper === "json";
     const isNumber = shape?.kind === "number" || shape?.kind === "boolean";
     const plain = isNumber ? "number" : "text";
-    const refusal = shape === null ? null : jsonRefusal(json, isJson ? "json" : plain);
-    if (refusal !== null) this.add("TemplateJson", node.position, refusal);
+    const error = shape === null ? null : checkJsonInsertion(json, isJson ? "json" : plain);
+    if (error !== null) this.add("TemplateJson", node.position, error);
   }
 
-  #block(node: ConditionNode | ContextNode, scope: Scope, json: JsonPosition): JsonPosition {
-    const shape = this.#expression(node.value, scope);
-    if (node.kind === "condition" && node.includeZero !== null) this.#expression(node.includeZero, scope);
-    const end = this.nodes(node.body, this.#inside(node, scope, shape), json);
-    const otherwise = this.nodes(node.otherwise, scope, json);
+  #checkBlock(node: ConditionNode | ContextNode, scope: Scope, json: JsonPosition): JsonPosition {
+    const shape = this.#checkExpression(node.value, scope);
+    if (node.kind === "condition" && node.includeZero !== null) this.#checkExpression(node.includeZero, scope);
+    const end = this.checkNodes(node.body, this.#enterBlock(node, scope, shape), json);
+    const otherwise = this.checkNodes(node.otherwise, scope, json);
     const isBalanced = isSameJsonPosition(end, otherwise) && (node.kind !== "each" || isSameJsonPosition(end, json));
     if (this.#escaping === "json" && !isBalanced) {
       this.add(
@@ -104,40 +104,40 @@ class Checker {
     return otherwise;
   }
 
-  #inside(node: ConditionNode | ContextNode, scope: Scope, shape: ValueShape | null): Scope {
+  #enterBlock(node: ConditionNode | ContextNode, scope: Scope, shape: ValueShape | null): Scope {
     if (node.kind === "condition") return scope;
     if (node.kind === "with") {
       const isThis = node.value.kind === "path" && !node.value.isData && node.value.depth === 0 && node.value.parts.length === 0;
       return isThis ? scope : { ...scope, contexts: [shape, ...scope.contexts] };
     }
     if (shape !== null && shape.kind !== "list" && shape.kind !== "nothing") {
-      const text = textOf(node.value);
+      const text = formatExpression(node.value);
       const hint = shape.kind === "object" ? "Reference its fields, or use {{#with}}." : "Use {{#if}}.";
-      this.add("TemplateType", node.value.position, `"${text}" is ${aKind(shape)}, not a list. ${hint}`);
+      this.add("TemplateType", node.value.position, `"${text}" is ${describeTemplateType(shape)}, not a list. ${hint}`);
     }
     const item = shape?.kind === "list" ? shape.item : null;
-    return { contexts: [item, ...scope.contexts], isInEach: scope.isInEach + 1 };
+    return { contexts: [item, ...scope.contexts], eachDepth: scope.eachDepth + 1 };
   }
 
-  #expression(expression: Expression, scope: Scope): ValueShape | null {
+  #checkExpression(expression: Expression, scope: Scope): ValueShape | null {
     switch (expression.kind) {
       case "literal":
-        return literalShape(expression.value);
+        return getLiteralShape(expression.value);
       case "path":
-        return expression.isData ? this.#data(expression, scope) : this.#field(expression, scope);
+        return expression.isData ? this.#checkData(expression, scope) : this.#checkField(expression, scope);
       case "call": {
-        const shapes = expression.parameters.map((it) => this.#expression(it, scope));
-        const complaint = callComplaint(expression, shapes, expression.parameters.map(textOf));
-        if (complaint !== "") this.add("TemplateType", expression.parameters[0]?.position ?? expression.position, complaint);
-        return resultOf(expression.helper, shapes);
+        const shapes = expression.parameters.map((it) => this.#checkExpression(it, scope));
+        const error = checkHelperCall(expression, shapes, expression.parameters.map(formatExpression));
+        if (error !== "") this.add("TemplateType", expression.parameters[0]?.position ?? expression.position, error);
+        return getHelperResultShape(expression.helper, shapes);
       }
     }
   }
 
-  #data(path: PathExpression, scope: Scope): ValueShape | null {
+  #checkData(path: PathExpression, scope: Scope): ValueShape | null {
     const [name = "", ...rest] = path.parts;
-    if (name === "root") return this.#follow(scope.contexts.at(-1) ?? null, { path, parts: rest, before: "@root." });
-    if (["index", "key", "first", "last"].includes(name) && rest.length === 0 && path.depth < scope.isInEach) {
+    if (name === "root") return this.#followPath(scope.contexts.at(-1) ?? null, { path, parts: rest, before: "@root." });
+    if (["index", "key", "first", "last"].includes(name) && rest.length === 0 && path.depth < scope.eachDepth) {
       return { kind: name === "index" || name === "key" ? "number" : "boolean" };
     }
     const message = `Unknown variable "${path.text}". Allowed in {{#each}}: @index, @key, @first, @last; everywhere: @root.`;
@@ -145,15 +145,15 @@ class Checker {
     return null;
   }
 
-  #field(path: PathExpression, scope: Scope): ValueShape | null {
+  #checkField(path: PathExpression, scope: Scope): ValueShape | null {
     if (path.depth >= scope.contexts.length) {
       this.add("TemplateUnknownField", path.position, `"${path.text}" goes above the root context. Remove the extra "../".`);
       return null;
     }
-    return this.#follow(scope.contexts[path.depth] ?? null, { path, parts: path.parts, before: "../".repeat(path.depth) });
+    return this.#followPath(scope.contexts[path.depth] ?? null, { path, parts: path.parts, before: "../".repeat(path.depth) });
   }
 
-  #follow(
+  #followPath(
     from: ValueShape | null,
     { path, parts, before }: { path: PathExpression; parts: readonly string[]; before: string },
   ): ValueShape | null {
@@ -161,9 +161,9 @@ class Checker {
     let reached = before;
     for (const part of parts) {
       if (shape === null || shape.kind === "nothing") return shape;
-      const field = fieldOf(shape, part);
+      const field = getFieldShape(shape, part);
       if (field === null) {
-        this.add("TemplateUnknownField", path.position, unknownField(path, { root: this.#root, shape, part, reached }));
+        this.add("TemplateUnknownField", path.position, describeUnknownField(path, { root: this.#root, shape, part, reached }));
         return null;
       }
       if (!this.reads.has(field)) this.reads.set(field, path.position);
@@ -175,53 +175,54 @@ class Checker {
 }
 
 /** "There is no field …", with a suggestion: a similar name, or the same name elsewhere in the context. */
-function unknownField(
+function describeUnknownField(
   path: PathExpression,
   { root, shape, part, reached }: { root: ValueShape; shape: ValueShape; part: string; reached: string },
 ): string {
   if (root === streamShape && isInContext(path)) {
-    const allowed = fullNames(root)
+    const allowed = listFullFieldNames(root)
       .filter((name) => name.includes("."))
       .join(", ");
     return `"${path.text}" can change between messages, so it cannot be used in a name. Allowed: ${allowed}.`;
   }
   const what = `Unknown field "${path.text}".`;
-  const names = fieldNames(shape);
-  const near = nearest(part, names);
-  if (near !== null) return `${what} Did you mean "${reached}${near}"?`;
-  const elsewhere = fullNames(root).find((name) => name === path.parts.join(".") || name.endsWith(`.${part}`));
+  const names = listFieldNames(shape);
+  const suggestion = findClosestMatch(part, names);
+  if (suggestion !== null) return `${what} Did you mean "${reached}${suggestion}"?`;
+  const elsewhere = listFullFieldNames(root).find((name) => name === path.parts.join(".") || name.endsWith(`.${part}`));
   if (elsewhere !== undefined) return `${what} Did you mean "${shape === root ? "" : "@root."}${elsewhere}"?`;
-  if (shape.kind !== "object") return `${what} ${withoutFields(shape, { name: reached.replace(/\.$/, "") || "this", part })}`;
+  if (shape.kind !== "object")
+    return `${what} ${suggestFieldAccess(shape, { name: reached.replace(/\.$/, "") || "this", part })}`;
   return `${what} Allowed: ${names.map((name) => reached + name).join(", ")}.`;
 }
 
 /** The remedy for a template that reads a field of a value without fields. */
-function withoutFields(shape: ValueShape, { name, part }: { name: string; part: string }): string {
-  const what = `"${name}" is ${aKind(shape)}`;
+function suggestFieldAccess(shape: ValueShape, { name, part }: { name: string; part: string }): string {
+  const what = `"${name}" is ${describeTemplateType(shape)}`;
   if (shape.kind !== "list") return `${what}: use {{${name}}}.`;
-  const inside = fieldOf(shape.item, part) === null ? "…" : `{{${part}}}`;
+  const inside = getFieldShape(shape.item, part) === null ? "…" : `{{${part}}}`;
   return `${what}: use {{#each ${name}}}${inside}{{/each}}.`;
 }
 
 /** True if other templates, which see a whole event, have the field. */
 function isInContext({ parts }: PathExpression): boolean {
   const names = parts[0] === "root" ? parts.slice(1) : parts;
-  return names.reduce<ValueShape | null>((shape, name) => shape && fieldOf(shape, name), contextShape) !== null;
+  return names.reduce<ValueShape | null>((shape, name) => shape && getFieldShape(shape, name), contextShape) !== null;
 }
 
-function literalShape(value: unknown): ValueShape {
+function getLiteralShape(value: unknown): ValueShape {
   if (typeof value === "number") return { kind: "number" };
   if (typeof value === "boolean") return { kind: "boolean" };
   return { kind: typeof value === "string" ? "text" : "nothing" };
 }
 
-function textOf(expression: Expression): string {
+function formatExpression(expression: Expression): string {
   switch (expression.kind) {
     case "literal":
       return String(expression.value);
     case "path":
       return expression.text;
     case "call":
-      return [expression.helper, ...expression.parameters.map(textOf)].join(" ");
+      return [expression.helper, ...expression.parameters.map(formatExpression)].join(" ");
   }
 }

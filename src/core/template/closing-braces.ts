@@ -6,7 +6,7 @@ export function maskClosingBraces(source: string, mask: string): string {
   const tag = /\{\{/g;
   let masked = "";
   for (let open = tag.exec(source); open !== null; open = tag.exec(source)) {
-    const end = endOfTag(source, open.index);
+    const end = findTagEnd(source, open.index);
     if (end === null) break;
     tag.lastIndex = end;
     if (source[end] === "}") masked += source.slice(masked.length, end) + mask;
@@ -19,7 +19,7 @@ const insideOfTag = /"(?:\\"|[^"])*"|'(?:\\'|[^'])*'|\[(?:\\\]|[^\]])*\]|[\s\S]/
 const closes: Readonly<Record<string, RegExp>> = { "{{": /~?\}\}/y, "{{{": /\}~?\}\}/y, "{{{{": /\}\}\}\}/y };
 
 /** The index after the end of a tag; null if it has none. */
-function endOfTag(source: string, open: number): number | null {
+function findTagEnd(source: string, open: number): number | null {
   comment.lastIndex = open;
   if (comment.test(source)) return comment.lastIndex;
   const opening = /\{{2,4}/y;
@@ -35,7 +35,7 @@ function endOfTag(source: string, open: number): number | null {
 }
 
 /** One of the 6,400 private-use characters that is not in the source. If the source has all of them, the last one. */
-export function unusedCharacter(source: string): string {
+export function findUnusedCharacter(source: string): string {
   for (let code = 0xe000; code < 0xf8ff; code += 1) {
     const character = String.fromCharCode(code);
     if (!source.includes(character)) return character;

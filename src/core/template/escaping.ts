@@ -16,7 +16,7 @@ export type ContentType = keyof typeof escapings;
 export type Escaping = (typeof escapings)[ContentType];
 
 /** The error for `{{{x}}}` in formats in which an unescaped value could change the structure; null if it is allowed. */
-export function rawRefusal(escaping: Escaping): { readonly code: TemplateProblemCode; readonly message: string } | null {
+export function checkRawOutput(escaping: Escaping): { readonly code: TemplateProblemCode; readonly message: string } | null {
   switch (escaping) {
     case "json":
       return { code: "TemplateJson", message: "{{{x}}} is not allowed in JSON: use {{x}} in quotes, or {{json x}}." };
@@ -29,7 +29,7 @@ export function rawRefusal(escaping: Escaping): { readonly code: TemplateProblem
   }
 }
 
-export function escapeFor(escaping: Escaping, text: string): string {
+export function escapeTemplateValue(escaping: Escaping, text: string): string {
   switch (escaping) {
     case "json":
       // Lone surrogates are escaped too, so that encoding does not change them.

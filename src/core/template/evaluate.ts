@@ -1,12 +1,12 @@
 import { templateStepsMax, templateOutputMax } from "./evaluate-limits.ts";
-import { escapeFor, type Escaping, rawRefusal } from "./escaping.ts";
-import { asText, callHelper, isSafeIn } from "./helpers.ts";
-import { afterJson, jsonRefusal, jsonStart, type JsonPosition } from "./json-position.ts";
+import { escapeTemplateValue, type Escaping, checkRawOutput } from "./escaping.ts";
+import { stringifyValue, callHelper, isHelperResultSafe } from "./helpers.ts";
+import { advanceJsonPosition, checkJsonInsertion, jsonStart, type JsonPosition } from "./json-position.ts";
 import { isOpenRecord } from "./open-record.ts";
 import type { ConditionNode, ContextNode, Expression, OutputNode, PathExpression, TextPosition, Template } from "./syntax.ts";
 import { TemplateError, type TemplateProblemCode } from "./template-problem.ts";
 
-export interface Rendering {
+export interface TemplateRenderOptions {
   /** Plain data, as JSON has it. */
   readonly context: object;
   readonly escaping: Escaping;
@@ -20,15 +20,15 @@ export interface Rendering {
  * @throws TemplateError for an unknown field, for `{{{x}}}` or unquoted text in JSON, for a JSON body that does not parse, and if
  * `templateStepsMax`, `templateOutputMax` or `limits.templateDataDepthMax` is exceeded.
  */
-export function renderTemplate(template: Template, { context, escaping }: Rendering): string {
+export function renderTemplate(template: Template, { context, escaping }: TemplateRenderOptions): string {
   const evaluation = new Evaluation(escaping);
   try {
     evaluation.run(template, { contexts: [context], frame: { values: { root: context }, parent: null } });
   } catch (error) {
-    if (error instanceof RangeError) throw failure("TemplateBudget", start, error.message);
+    if (error instanceof RangeError) throw createError("TemplateBudget", start, error.message);
     throw error;
   }
-  const text = evaluation.output();
+  const text = evaluation.getOutput();
   if (escaping === "json") assertJson(text);
   return text;
 }
@@ -57,7 +57,7 @@ class Evaluation {
     this.#escaping = escaping;
   }
 
-  output(): string {
+  getOutput(): string {
     return this.#pieces.join("");
   }
 
@@ -71,61 +71,61 @@ class Evaluation {
           this.#print(node, scope);
           break;
         case "condition":
-          this.#condition(node, scope);
+          this.#runCondition(node, scope);
           break;
         case "each":
-          this.#each(node, scope);
+          this.#runEach(node, scope);
           break;
         case "with":
-          this.#with(node, scope);
+          this.#runWith(node, scope);
           break;
       }
     }
   }
 
   #print(node: OutputNode, scope: Scope): void {
-    const refused = node.raw ? rawRefusal(this.#escaping) : null;
-    if (refused !== null) throw failure(refused.code, node.position, refused.message);
+    const error = node.raw ? checkRawOutput(this.#escaping) : null;
+    if (error !== null) throw createError(error.code, node.position, error.message);
     const value = this.#evaluate(node.value, scope);
-    const text = asText(value);
-    const isSafe = node.value.kind === "call" && isSafeIn(node.value.helper, this.#escaping);
-    if (this.#escaping === "json") this.#refuseInJson(node, { value, isJson: isSafe });
-    this.#write(isSafe ? text : escapeFor(this.#escaping, text), node.position);
+    const text = stringifyValue(value);
+    const isSafe = node.value.kind === "call" && isHelperResultSafe(node.value.helper, this.#escaping);
+    if (this.#escaping === "json") this.#checkJsonOutput(node, { value, isJson: isSafe });
+    this.#write(isSafe ? text : escapeTemplateValue(this.#escaping, text), node.position);
   }
 
-  #refuseInJson(node: OutputNode, { value, isJson }: { value: unknown; isJson: boolean }): void {
+  #checkJsonOutput(node: OutputNode, { value, isJson }: { value: unknown; isJson: boolean }): void {
     const plain = typeof value === "number" || typeof value === "boolean" ? "number" : "text";
-    const refusal = jsonRefusal(this.#json, isJson ? "json" : plain);
-    if (refusal !== null) throw failure("TemplateJson", node.position, refusal);
+    const error = checkJsonInsertion(this.#json, isJson ? "json" : plain);
+    if (error !== null) throw createError("TemplateJson", node.position, error);
   }
 
-  #condition(node: ConditionNode, scope: Scope): void {
+  #runCondition(node: ConditionNode, scope: Scope): void {
     const value = this.#evaluate(node.value, scope);
     const includesZero = node.includeZero !== null && Boolean(this.#evaluate(node.includeZero, scope));
     const isTrue = !isEmpty(value) && (includesZero || Boolean(value));
-    this.run(isTrue ? node.body : node.otherwise, sameContext(scope));
+    this.run(isTrue ? node.body : node.otherwise, keepContext(scope));
   }
 
-  #with(node: ContextNode, scope: Scope): void {
+  #runWith(node: ContextNode, scope: Scope): void {
     const value = this.#evaluate(node.value, scope);
-    if (isEmpty(value)) this.run(node.otherwise, sameContext(scope));
-    else this.run(node.body, entered(scope, value));
+    if (isEmpty(value)) this.run(node.otherwise, keepContext(scope));
+    else this.run(node.body, enterContext(scope, value));
   }
 
-  #each(node: ContextNode, scope: Scope): void {
+  #runEach(node: ContextNode, scope: Scope): void {
     const value = this.#evaluate(node.value, scope);
-    const entries = entriesOf(value);
-    if (entries.length === 0) this.run(node.otherwise, sameContext(scope));
+    const entries = listEntries(value);
+    if (entries.length === 0) this.run(node.otherwise, keepContext(scope));
     for (const [index, { key, item }] of entries.entries()) {
-      this.#step(node.position);
+      this.#chargeStep(node.position);
       const values = { ...scope.frame.values, key, index, first: index === 0, last: index === entries.length - 1 };
-      const { contexts } = entered(scope, item);
+      const { contexts } = enterContext(scope, item);
       this.run(node.body, { contexts, frame: { values, parent: scope.frame } });
     }
   }
 
   #evaluate(expression: Expression, scope: Scope): unknown {
-    this.#step(expression.position);
+    this.#chargeStep(expression.position);
     switch (expression.kind) {
       case "literal":
         return expression.value;
@@ -137,33 +137,33 @@ class Evaluation {
           expression.parameters.map((it) => this.#evaluate(it, scope)),
         );
         // Results of nested helpers count as output, because each call may double the text.
-        if (typeof value === "string" || Array.isArray(value)) this.#spend(value.length, expression.position);
+        if (typeof value === "string" || Array.isArray(value)) this.#chargeOutput(value.length, expression.position);
         return value;
       }
     }
   }
 
   #write(text: string, position: TextPosition): void {
-    this.#step(position);
-    this.#spend(text.length, position);
+    this.#chargeStep(position);
+    this.#chargeOutput(text.length, position);
     this.#pieces.push(text);
-    if (this.#escaping === "json") this.#json = afterJson(this.#json, text);
+    if (this.#escaping === "json") this.#json = advanceJsonPosition(this.#json, text);
   }
 
-  #step(position: TextPosition): void {
+  #chargeStep(position: TextPosition): void {
     this.#steps += 1;
     if (this.#steps <= templateStepsMax) return;
-    throw failure(
+    throw createError(
       "TemplateBudget",
       position,
       `The template takes more than ${templateStepsMax} steps. Use fewer or shorter loops.`,
     );
   }
 
-  #spend(units: number, position: TextPosition): void {
+  #chargeOutput(units: number, position: TextPosition): void {
     this.#units += units;
     if (this.#units <= templateOutputMax) return;
-    throw failure(
+    throw createError(
       "TemplateBudget",
       position,
       `The template produces more than ${templateOutputMax} characters. Use fewer or shorter loops.`,
@@ -174,22 +174,22 @@ class Evaluation {
 const start: TextPosition = { line: 1, column: 1 };
 
 /** The scope of a body that keeps the context. As in Handlebars, an empty object replaces a context that is null. */
-function sameContext(scope: Scope): Scope {
+function keepContext(scope: Scope): Scope {
   if (isPresent(scope.contexts[0])) return scope;
   return { ...scope, contexts: [nullContext, ...scope.contexts.slice(1)] };
 }
 
 /** The scope of a body with its own context. Handlebars adds a level for `../` only if the context changes. */
-function entered(scope: Scope, context: unknown): Scope {
+function enterContext(scope: Scope, context: unknown): Scope {
   const levels = isLooselyEqual(context, scope.contexts[0]) ? scope.contexts.slice(1) : scope.contexts;
   return { ...scope, contexts: [context, ...levels] };
 }
 
-/** As `==`, by which Handlebars compares contexts, but without calling the data's own `toString` or `valueOf`. */
+/** As `==`, by which Handlebars compares contexts, but without calling the data's own `toString` or `unwrapSettled`. */
 function isLooselyEqual(a: unknown, b: unknown): boolean {
   const isObject = (value: unknown) => typeof value === "object" && value !== null;
   const primitive = (value: unknown, other: unknown) =>
-    isObject(value) && !isObject(other) && isPresent(other) ? asText(value) : value;
+    isObject(value) && !isObject(other) && isPresent(other) ? stringifyValue(value) : value;
   // oxlint-disable-next-line eqeqeq -- the same comparison as Handlebars'
   return primitive(a, b) == primitive(b, a);
 }
@@ -203,10 +203,10 @@ function isEmpty(value: unknown): boolean {
   return Array.isArray(value) ? value.length === 0 : !value && value !== 0;
 }
 
-function entriesOf(value: unknown): { key: string | number; item: unknown }[] {
+function listEntries(value: unknown): { key: string | number; item: unknown }[] {
   if (typeof value !== "object" || value === null) return [];
   if (Array.isArray(value)) return value.map((item: unknown, key) => ({ key, item }));
-  return Object.keys(value).map((key) => ({ key, item: ownProperty(value, key)?.value }));
+  return Object.keys(value).map((key) => ({ key, item: getOwnProperty(value, key)?.value }));
 }
 
 function lookUpData(path: PathExpression, frame: Frame): unknown {
@@ -214,41 +214,42 @@ function lookUpData(path: PathExpression, frame: Frame): unknown {
   for (let depth = 0; depth < path.depth && found !== null; depth += 1) found = found.parent;
   const [name = "", ...rest] = path.parts;
   if (found === null || !Object.hasOwn(found.values, name)) {
-    throw failure(
+    throw createError(
       "TemplateUnknownField",
       path.position,
       `There is no "${path.text}" here. @index, @key, @first and @last exist only in {{#each}}.`,
     );
   }
-  return follow(found.values[name], rest, path);
+  return followPath(found.values[name], rest, path);
 }
 
 function lookUpField(path: PathExpression, scope: Scope): unknown {
   if (path.depth >= scope.contexts.length) {
-    throw failure("TemplateUnknownField", path.position, `"${path.text}" goes above the root context.`);
+    throw createError("TemplateUnknownField", path.position, `"${path.text}" goes above the root context.`);
   }
-  return follow(scope.contexts[path.depth], path.parts, path);
+  return followPath(scope.contexts[path.depth], path.parts, path);
 }
 
 /**
  * Follows a path through own data properties. A null on the way gives null, as in Handlebars. A missing list entry also gives
  * null: the length of a list depends on the data, so the index is not a mistake in the template.
  */
-function follow(value: unknown, parts: readonly string[], path: PathExpression): unknown {
+function followPath(value: unknown, parts: readonly string[], path: PathExpression): unknown {
   let reached = value;
   for (const part of parts) {
     if (reached === null || reached === undefined) return reached;
-    const property = ownProperty(reached, part);
+    const property = getOwnProperty(reached, part);
     if (property === undefined && Array.isArray(reached) && /^\d+$/.test(part)) return null;
     if (property === undefined && isOpenRecord(reached)) return null;
-    if (property === undefined) throw failure("TemplateUnknownField", path.position, `There is no field "${path.text}" here.`);
+    if (property === undefined)
+      throw createError("TemplateUnknownField", path.position, `There is no field "${path.text}" here.`);
     reached = property.value;
   }
   return reached;
 }
 
 /** Returns undefined for inherited properties and for getters. */
-function ownProperty(value: unknown, name: string): { value: unknown } | undefined {
+function getOwnProperty(value: unknown, name: string): { value: unknown } | undefined {
   const descriptor = Object.getOwnPropertyDescriptor(Object(value), name);
   return descriptor !== undefined && "value" in descriptor ? { value: descriptor.value as unknown } : undefined;
 }
@@ -258,10 +259,10 @@ function assertJson(text: string): void {
     JSON.parse(text);
   } catch (error) {
     const reason = error instanceof SyntaxError ? error.message.replaceAll(/[\r\n]/g, " ").slice(0, 200) : "";
-    throw failure("TemplateJson", start, `The rendered template is not JSON: ${reason}`);
+    throw createError("TemplateJson", start, `The rendered template is not JSON: ${reason}`);
   }
 }
 
-function failure(code: TemplateProblemCode, position: TextPosition, message: string): TemplateError {
+function createError(code: TemplateProblemCode, position: TextPosition, message: string): TemplateError {
   return new TemplateError({ code, line: position.line, column: position.column, message });
 }

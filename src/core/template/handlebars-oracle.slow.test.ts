@@ -3,9 +3,9 @@ import Handlebars from "handlebars";
 // @ts-expect-error -- no types; the oracle's escapeExpression is replaced here
 import untypedUtils from "handlebars/dist/cjs/handlebars/utils.js";
 import { afterEach, describe, expect, test } from "vitest";
-import { escapeFor, type Escaping } from "./escaping.ts";
+import { escapeTemplateValue, type Escaping } from "./escaping.ts";
 import { renderTemplate } from "./evaluate.ts";
-import { callHelper, isSafeIn } from "./helpers.ts";
+import { callHelper, isHelperResultSafe } from "./helpers.ts";
 import { compileTemplate } from "./parse-template.ts";
 import { helperNames } from "./syntax.ts";
 import { TemplateError } from "./template-problem.ts";
@@ -45,12 +45,12 @@ function oracle(source: string, escaping: Escaping, data: object): string {
       // The last one is Handlebars' own.
       const given = values.slice(0, -1).map((it) => (it instanceof Handlebars.SafeString ? it.toString() : it));
       const value = callHelper(name, given);
-      return isSafeIn(name, escaping) ? new Handlebars.SafeString(String(value)) : value;
+      return isHelperResultSafe(name, escaping) ? new Handlebars.SafeString(String(value)) : value;
     });
   }
   utils.escapeExpression = (value) => {
     if (value === null || value === undefined) return "";
-    return value instanceof Handlebars.SafeString ? value.toString() : escapeFor(escaping, "".concat(value as string));
+    return value instanceof Handlebars.SafeString ? value.toString() : escapeTemplateValue(escaping, "".concat(value as string));
   };
   return handlebars.compile(source)(data);
 }

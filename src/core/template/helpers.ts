@@ -1,14 +1,14 @@
 import { hash } from "node:crypto";
-import { isVersion } from "../fleet/helm-op.ts";
+import { isVersionText } from "../fleet/helm-op.ts";
 import type { Escaping } from "./escaping.ts";
 import { escapeDiscord, escapeMarkdown, escapeSlack } from "../text/escape-markdown.ts";
 import { limits } from "../limits.ts";
-import { cut } from "../text/cut.ts";
-import { plainJson, tooDeep } from "./plain-json.ts";
+import { truncate } from "../text/truncate.ts";
+import { toPlainJson, createTooDeepError } from "./plain-json.ts";
 import type { HelperName } from "./syntax.ts";
 
 /** True if the helper's result needs no further escaping. JSON is not safe in a URL or in Markdown. */
-export function isSafeIn(name: HelperName, escaping: Escaping): boolean {
+export function isHelperResultSafe(name: HelperName, escaping: Escaping): boolean {
   return (name === "json" && escaping === "json") || (name === "md" && escaping === "markdown");
 }
 
@@ -29,25 +29,25 @@ export function isSafeIn(name: HelperName, escaping: Escaping): boolean {
 export function callHelper(name: HelperName, [value, other]: readonly unknown[]): unknown {
   switch (name) {
     case "json":
-      return plainJson(value);
+      return toPlainJson(value);
     case "md":
-      return escapeMarkdown(asText(value));
+      return escapeMarkdown(stringifyValue(value));
     case "discord":
-      return escapeDiscord(asText(value));
+      return escapeDiscord(stringifyValue(value));
     case "slack":
-      return escapeSlack(asText(value));
+      return escapeSlack(stringifyValue(value));
     case "short":
-      return short(asText(value));
+      return shorten(stringifyValue(value));
     case "hash":
-      return hash("sha256", asText(value)).slice(0, 40);
+      return hash("sha256", stringifyValue(value)).slice(0, 40);
     case "date":
-      return minute(value);
+      return formatMinute(value);
     case "seconds":
-      return secondsOf(value);
+      return toSeconds(value);
     case "cut":
-      return Array.isArray(value) ? value.slice(0, countOf(other)) : cut(asText(value), countOf(other));
+      return Array.isArray(value) ? value.slice(0, toCount(other)) : truncate(stringifyValue(value), toCount(other));
     case "more":
-      return Array.isArray(value) ? Math.max(0, value.length - countOf(other)) : 0;
+      return Array.isArray(value) ? Math.max(0, value.length - toCount(other)) : 0;
     case "eq":
       return (value ?? null) === (other ?? null);
     case "lt":
@@ -63,7 +63,7 @@ function isLess(one: unknown, other: unknown): boolean {
   return typeof one === "string" && typeof other === "string" && one < other;
 }
 
-function countOf(value: unknown): number {
+function toCount(value: unknown): number {
   return typeof value === "number" && value > 0 ? Math.floor(value) : 0;
 }
 
@@ -73,32 +73,32 @@ function countOf(value: unknown): number {
  *
  * @throws RangeError if lists are nested deeper than `limits.templateDataDepthMax`.
  */
-export function asText(value: unknown, depth = 0): string {
+export function stringifyValue(value: unknown, depth = 0): string {
   if (value === null || value === undefined) return "";
   if (Array.isArray(value)) {
-    if (depth >= limits.templateDataDepthMax) throw tooDeep();
-    return value.map((it) => asText(it, depth + 1)).join(",");
+    if (depth >= limits.templateDataDepthMax) throw createTooDeepError();
+    return value.map((it) => stringifyValue(it, depth + 1)).join(",");
   }
   if (typeof value === "string") return value;
   return typeof value === "number" || typeof value === "boolean" ? String(value) : "[object Object]";
 }
 
-function minute(value: unknown): string {
-  const ms = millisecondsOf(value);
-  return ms === null ? asText(value) : `${new Date(ms).toISOString().slice(0, -8).replace("T", " ")} UTC`;
+function formatMinute(value: unknown): string {
+  const ms = toMilliseconds(value);
+  return ms === null ? stringifyValue(value) : `${new Date(ms).toISOString().slice(0, -8).replace("T", " ")} UTC`;
 }
 
-function secondsOf(value: unknown): number | null {
-  const ms = millisecondsOf(value);
+function toSeconds(value: unknown): number | null {
+  const ms = toMilliseconds(value);
   return ms === null ? null : Math.floor(ms / 1_000);
 }
 
 /** Milliseconds since 1970, from an ISO time or a number; null if the value is not a time. */
-function millisecondsOf(value: unknown): number | null {
+function toMilliseconds(value: unknown): number | null {
   const ms = typeof value === "string" ? Date.parse(value) : value;
   return typeof ms === "number" && Math.abs(ms) <= 8.64e15 ? ms : null;
 }
 
-function short(text: string): string {
-  return isVersion(text) ? text : Array.from(text.slice(0, 14)).slice(0, 7).join("");
+function shorten(text: string): string {
+  return isVersionText(text) ? text : Array.from(text.slice(0, 14)).slice(0, 7).join("");
 }

@@ -7,7 +7,7 @@ export interface JsonPosition {
 export const jsonStart: JsonPosition = { isInString: false, isEscaped: false };
 
 /** The position after a piece of the text. */
-export function afterJson(position: JsonPosition, text: string): JsonPosition {
+export function advanceJsonPosition(position: JsonPosition, text: string): JsonPosition {
   let { isInString, isEscaped } = position;
   for (const character of text) {
     if (isEscaped) isEscaped = false;
@@ -25,7 +25,7 @@ export function isSameJsonPosition(a: JsonPosition, b: JsonPosition): boolean {
  * The error for a value that is not allowed at this position in a JSON text; null if it is allowed. Unquoted text would let its
  * author inject any JSON. `{{json x}}` inside quotes would end the string.
  */
-export function jsonRefusal(position: JsonPosition, value: "text" | "json" | "number"): string | null {
+export function checkJsonInsertion(position: JsonPosition, value: "text" | "json" | "number"): string | null {
   if (position.isEscaped) return "There is a backslash before this {{. Remove the backslash.";
   if (position.isInString)
     return value === "json" ? "The json helper adds its own quotes: remove the surrounding quotes, or remove json." : null;

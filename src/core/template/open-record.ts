@@ -1,5 +1,5 @@
 /** A record whose keys users choose, such as labels. A missing key is empty, not an error. Recognised by its null prototype. */
-export function openRecord(entries: Readonly<Record<string, string>>): Record<string, string> {
+export function createOpenRecord(entries: Readonly<Record<string, string>>): Record<string, string> {
   return Object.assign(Object.create(null) as Record<string, string>, entries);
 }
 

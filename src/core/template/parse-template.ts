@@ -1,9 +1,9 @@
 import { parse, parser, parseWithoutProcessing } from "handlebars/dist/cjs/handlebars/compiler/base.js";
 import { limits } from "../limits.ts";
-import { maskClosingBraces, unusedCharacter } from "./closing-braces.ts";
-import { oneLine } from "../text/one-line.ts";
-import { type ParsedTemplate, readTree } from "./read-tree.ts";
-import { type TextPosition, positionAt, type Template } from "./syntax.ts";
+import { maskClosingBraces, findUnusedCharacter } from "./closing-braces.ts";
+import { toOneLine } from "../text/one-line.ts";
+import { type ParsedTemplate, readHandlebarsTree } from "./read-tree.ts";
+import { type TextPosition, getTextPosition, type Template } from "./syntax.ts";
 import { TemplateError, type TemplateProblem } from "./template-problem.ts";
 
 /**
@@ -22,18 +22,18 @@ export function parseTemplate(source: string): ParsedTemplate {
     const message = `The template has ${source.length} characters; at most ${limits.templateSourceMax} are allowed. Shorten it.`;
     return { template: [], problems: [{ code: "TemplateTooLarge", line: 1, column: 1, message }] };
   }
-  const crowded = openBlocksExceeded(source);
-  if (crowded !== null) return { template: [], problems: [tooDeepProblem(crowded)] };
-  const mask = unusedCharacter(source);
+  const overflow = findOpenBlocksOverflow(source);
+  if (overflow !== null) return { template: [], problems: [buildTooDeepProblem(overflow)] };
+  const mask = findUnusedCharacter(source);
   let tree: hbs.AST.Program;
   try {
     tree = parseBraces(source, mask);
   } catch (error) {
-    return { template: [], problems: [syntaxProblem(error)] };
+    return { template: [], problems: [toSyntaxProblem(error)] };
   }
-  const tooDeep = deepest(tree);
-  if (tooDeep !== null) return { template: [], problems: [tooDeepProblem(tooDeep)] };
-  return readTree(parse(tree), mask);
+  const tooDeep = findTooDeepNode(tree);
+  if (tooDeep !== null) return { template: [], problems: [buildTooDeepProblem(tooDeep)] };
+  return readHandlebarsTree(parse(tree), mask);
 }
 
 /** @throws TemplateError with the first problem. */
@@ -58,7 +58,7 @@ function parseBraces(source: string, mask: string): hbs.AST.Program {
   }
 }
 
-function tooDeepProblem(position: TextPosition): TemplateProblem {
+function buildTooDeepProblem(position: TextPosition): TemplateProblem {
   const message = `Blocks and subexpressions are nested more than ${templateDepthMax} deep. Flatten the template.`;
   return { code: "TemplateTooLarge", ...position, message };
 }
@@ -67,7 +67,7 @@ function tooDeepProblem(position: TextPosition): TemplateProblem {
  * Finds the position at which the nesting is too deep for the parser. Counts open blocks, links of else chains (taken as open to
  * the end) and the brackets of one tag. An estimate is enough, so tags are known by their first characters, even in comments.
  */
-function openBlocksExceeded(source: string): TextPosition | null {
+function findOpenBlocksOverflow(source: string): TextPosition | null {
   let blocks = 0;
   let links = 0;
   let brackets = 0;
@@ -78,13 +78,13 @@ function openBlocksExceeded(source: string): TextPosition | null {
     if (tag === "/") blocks = Math.max(0, blocks - 1);
     else if (tag === "#" || tag === "^") blocks += 1;
     else if (tag !== undefined) links += 1;
-    if (Math.max(blocks, links, brackets) > templateOpenBlocksMax) return positionAt(source, token.index);
+    if (Math.max(blocks, links, brackets) > templateOpenBlocksMax) return getTextPosition(source, token.index);
   }
   return null;
 }
 
 /** Finds, without recursion, a position at which the tree is too deep for a recursive walk; null if there is none. */
-function deepest(tree: hbs.AST.Program): TextPosition | null {
+function findTooDeepNode(tree: hbs.AST.Program): TextPosition | null {
   const open: { node: unknown; depth: number }[] = [{ node: tree, depth: 0 }];
   for (let item = open.pop(); item !== undefined; item = open.pop()) {
     if (typeof item.node !== "object" || item.node === null) continue;
@@ -98,20 +98,20 @@ function deepest(tree: hbs.AST.Program): TextPosition | null {
 }
 
 /** Reads the position from Handlebars' message: "Parse error on line 3:\n…\nExpecting …, got …" or "… doesn't match … - 3:4". */
-function syntaxProblem(error: unknown): TemplateProblem {
+function toSyntaxProblem(error: unknown): TemplateProblem {
   const text = error instanceof Error ? error.message : String(error);
   const atEnd = / - (\d+):(\d+)$/.exec(text);
   if (atEnd !== null) {
-    const message = `${oneLine(text.slice(0, atEnd.index))}.`;
+    const message = `${toOneLine(text.slice(0, atEnd.index))}.`;
     return { code: "TemplateSyntax", line: Number(atEnd[1]), column: Number(atEnd[2]) + 1, message };
   }
-  const place = parser.lexer?.yylloc;
-  const line = Number(/on line (\d+)/.exec(text)?.[1] ?? place?.first_line ?? 1);
-  const column = place?.first_line === line ? place.first_column + 1 : 1;
-  return { code: "TemplateSyntax", line, column, message: syntaxText(text) };
+  const location = parser.lexer?.yylloc;
+  const line = Number(/on line (\d+)/.exec(text)?.[1] ?? location?.first_line ?? 1);
+  const column = location?.first_line === line ? location.first_column + 1 : 1;
+  return { code: "TemplateSyntax", line, column, message: describeSyntaxError(text) };
 }
 
-function syntaxText(text: string): string {
+function describeSyntaxError(text: string): string {
   const got = /got '(\w+)'/.exec(text)?.[1];
   if (got === "EOF") return "Unexpected end of template: a {{#block}} without its {{/block}}, or a {{ without its }}.";
   if (got === "INVALID" || /Lexical error/.test(text))

@@ -5,7 +5,7 @@ import { limits } from "../limits.ts";
  * the data runs. Values that JSON cannot express become null.
  * @throws RangeError if the value is nested deeper than `limits.templateDataDepthMax` or contains itself.
  */
-export function plainJson(value: unknown, depth = 0): string {
+export function toPlainJson(value: unknown, depth = 0): string {
   switch (typeof value) {
     case "string":
     case "boolean":
@@ -18,14 +18,14 @@ export function plainJson(value: unknown, depth = 0): string {
       return "null";
   }
   if (value === null) return "null";
-  if (depth >= limits.templateDataDepthMax) throw tooDeep();
-  if (Array.isArray(value)) return `[${value.map((it) => plainJson(it, depth + 1)).join(",")}]`;
+  if (depth >= limits.templateDataDepthMax) throw createTooDeepError();
+  if (Array.isArray(value)) return `[${value.map((it) => toPlainJson(it, depth + 1)).join(",")}]`;
   const fields = Object.entries(Object.getOwnPropertyDescriptors(value)).filter(
     ([, it]) => it.enumerable === true && "value" in it,
   );
-  return `{${fields.map(([name, it]) => `${JSON.stringify(name)}:${plainJson(it.value, depth + 1)}`).join(",")}}`;
+  return `{${fields.map(([name, it]) => `${JSON.stringify(name)}:${toPlainJson(it.value, depth + 1)}`).join(",")}}`;
 }
 
-export function tooDeep(): RangeError {
+export function createTooDeepError(): RangeError {
   return new RangeError(`The data is nested more than ${limits.templateDataDepthMax} deep.`);
 }

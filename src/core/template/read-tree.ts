@@ -1,11 +1,11 @@
-import { nearest } from "../text/suggest.ts";
+import { findClosestMatch } from "../text/suggest.ts";
 import {
   blockNames,
   type BlockName,
   type Expression,
   helperNames,
   type HelperName,
-  helpersOfTwo,
+  binaryHelpers,
   type PathExpression,
   type TextPosition,
   type Template,
@@ -23,9 +23,9 @@ export interface ParsedTemplate {
  * Converts Handlebars' tree into our own, and reports each unsupported part. `mask` stands for "}" (`maskClosingBraces`). Recursive:
  * the tree's depth must be bounded.
  */
-export function readTree(tree: hbs.AST.Program, mask: string): ParsedTemplate {
+export function readHandlebarsTree(tree: hbs.AST.Program, mask: string): ParsedTemplate {
   const reader = new Reader(mask);
-  return { template: reader.program(tree), problems: reader.problems };
+  return { template: reader.readProgram(tree), problems: reader.problems };
 }
 
 type Call = Pick<hbs.AST.MustacheStatement, "path" | "params" | "hash" | "loc">;
@@ -44,11 +44,11 @@ class Reader {
     this.#mask = mask;
   }
 
-  program(program: hbs.AST.Program | undefined): TemplateNode[] {
-    return (program?.body ?? []).flatMap((statement) => this.#statement(statement));
+  readProgram(program: hbs.AST.Program | undefined): TemplateNode[] {
+    return (program?.body ?? []).flatMap((statement) => this.#readStatement(statement));
   }
 
-  #statement(statement: hbs.AST.Statement): TemplateNode[] {
+  #readStatement(statement: hbs.AST.Statement): TemplateNode[] {
     switch (statement.type) {
       case "ContentStatement": {
         const text = (statement as hbs.AST.ContentStatement).value.replaceAll(this.#mask, "}");
@@ -58,13 +58,13 @@ class Reader {
         return [];
       case "MustacheStatement": {
         const mustache = statement as hbs.AST.MustacheStatement;
-        const value = this.#call(mustache);
-        return value === null ? [] : [{ kind: "output", raw: !mustache.escaped, value, position: positionOf(mustache) }];
+        const value = this.#readCall(mustache);
+        return value === null ? [] : [{ kind: "output", raw: !mustache.escaped, value, position: getPosition(mustache) }];
       }
       case "BlockStatement":
-        return this.#block(statement as hbs.AST.BlockStatement);
+        return this.#readBlock(statement as hbs.AST.BlockStatement);
       default:
-        return this.#refuse(
+        return this.#reject(
           statement,
           "TemplateUnsupported",
           unsupported[statement.type] ?? `${statement.type} is not supported.`,
@@ -72,30 +72,30 @@ class Reader {
     }
   }
 
-  #block(block: hbs.AST.BlockStatement): TemplateNode[] {
-    const path = asPath(block.path);
-    const body = this.program(block.program);
-    const otherwise = this.program(block.inverse);
+  #readBlock(block: hbs.AST.BlockStatement): TemplateNode[] {
+    const path = toPath(block.path);
+    const body = this.readProgram(block.program);
+    const otherwise = this.readProgram(block.inverse);
     if ((block.openStrip as { open?: boolean }).open === undefined) {
-      return this.#refuse(
+      return this.#reject(
         block,
         "TemplateUnsupported",
         "Raw blocks ({{{{name}}}}) are not supported. Use \\{{ for a literal {{.",
       );
     }
     if ((block.program as { blockParams?: unknown } | undefined)?.blockParams !== undefined) {
-      return this.#refuse(
+      return this.#reject(
         block,
         "TemplateUnsupported",
         "Block parameters (as |name|) are not supported. Use this, @index and ../.",
       );
     }
     const name = path.text;
-    if (!isBlockName(name)) return this.#refuse(block, ...notABlock(name));
-    const value = this.#parameters(block, name)?.[0] ?? null;
-    const includeZero = this.#includeZero(block, name);
+    if (!isBlockName(name)) return this.#reject(block, ...describeUnknownBlock(name));
+    const value = this.#readParameters(block, name)?.[0] ?? null;
+    const includeZero = this.#readIncludeZero(block, name);
     if (value === null) return [];
-    const position = positionOf(block);
+    const position = getPosition(block);
     switch (name) {
       case "if":
         return [{ kind: "condition", value, includeZero, body, otherwise, position }];
@@ -108,43 +108,43 @@ class Reader {
   }
 
   /** `name`, `name parameter` or `(name parameter)`. */
-  #call(call: Call, isSubexpression = false): Expression | null {
-    const path = asPath(call.path);
+  #readCall(call: Call, isSubexpression = false): Expression | null {
+    const path = toPath(call.path);
     const isHelperCall = isSubexpression || call.params.length > 0 || call.hash !== undefined;
     const name = path.text;
     if (isHelperName(name)) {
-      this.#refuseHash(call, name);
-      const parameters = this.#parameters(call, name);
-      return parameters && { kind: "call", helper: name, parameters, position: positionOf(call) };
+      this.#rejectHash(call, name);
+      const parameters = this.#readParameters(call, name);
+      return parameters && { kind: "call", helper: name, parameters, position: getPosition(call) };
     }
     if (isBlockName(name)) {
-      this.#refuse(call, "TemplateArguments", `${name} is a block: use {{#${name} …}} … {{/${name}}}.`);
+      this.#reject(call, "TemplateArguments", `${name} is a block: use {{#${name} …}} … {{/${name}}}.`);
       return null;
     }
     if (!isHelperCall) return path;
-    this.#refuse(call, "TemplateUnknownHelper", unknownHelper(name));
+    this.#reject(call, "TemplateUnknownHelper", describeUnknownHelper(name));
     return null;
   }
 
   /** Returns null if the number of arguments is wrong or an argument was refused. */
-  #parameters(call: Call, name: string): readonly Expression[] | null {
-    const isOfTwo = helpersOfTwo.has(name);
-    if (call.params.length !== (isOfTwo ? 2 : 1)) {
-      const allowed = isOfTwo ? "two arguments" : "one argument";
-      this.#refuse(call, "TemplateArguments", `${name} takes ${allowed}, but has ${call.params.length}.`);
+  #readParameters(call: Call, name: string): readonly Expression[] | null {
+    const isBinary = binaryHelpers.has(name);
+    if (call.params.length !== (isBinary ? 2 : 1)) {
+      const allowed = isBinary ? "two arguments" : "one argument";
+      this.#reject(call, "TemplateArguments", `${name} takes ${allowed}, but has ${call.params.length}.`);
       return null;
     }
-    const parameters = call.params.map((it) => this.#expression(it)).filter((it) => it !== null);
+    const parameters = call.params.map((it) => this.#readExpression(it)).filter((it) => it !== null);
     return parameters.length === call.params.length ? parameters : null;
   }
 
-  #expression(node: hbs.AST.Expression): Expression | null {
-    const position = positionOf(node);
+  #readExpression(node: hbs.AST.Expression): Expression | null {
+    const position = getPosition(node);
     switch (node.type) {
       case "PathExpression":
-        return asPath(node);
+        return toPath(node);
       case "SubExpression":
-        return this.#call(node as hbs.AST.SubExpression, true);
+        return this.#readCall(node as hbs.AST.SubExpression, true);
       case "StringLiteral":
       case "NumberLiteral":
       case "BooleanLiteral":
@@ -158,38 +158,39 @@ class Reader {
       case "UndefinedLiteral":
         return { kind: "literal", value: undefined, position };
       default:
-        this.#refuse(node, "TemplateUnsupported", `${node.type} is not supported here.`);
+        this.#reject(node, "TemplateUnsupported", `${node.type} is not supported here.`);
         return null;
     }
   }
 
-  #includeZero(block: hbs.AST.BlockStatement, name: BlockName): Expression | null {
+  #readIncludeZero(block: hbs.AST.BlockStatement, name: BlockName): Expression | null {
     let includeZero: Expression | null = null;
     for (const pair of block.hash?.pairs ?? []) {
       const isKnown = pair.key === "includeZero" && (name === "if" || name === "unless");
-      if (!isKnown) this.#refuse(pair, "TemplateArguments", `${name} has no argument "${pair.key}".${includeZeroHint(name)}`);
-      else includeZero = this.#expression(pair.value);
+      if (!isKnown)
+        this.#reject(pair, "TemplateArguments", `${name} has no argument "${pair.key}".${formatIncludeZeroHint(name)}`);
+      else includeZero = this.#readExpression(pair.value);
     }
     return includeZero;
   }
 
-  #refuseHash(call: Call, name: HelperName): void {
-    for (const pair of call.hash?.pairs ?? []) this.#refuse(pair, "TemplateArguments", `${name} has no argument "${pair.key}".`);
+  #rejectHash(call: Call, name: HelperName): void {
+    for (const pair of call.hash?.pairs ?? []) this.#reject(pair, "TemplateArguments", `${name} has no argument "${pair.key}".`);
   }
 
-  #refuse(node: { loc: hbs.AST.SourceLocation }, code: TemplateProblemCode, message: string): [] {
-    this.problems.push({ code, ...positionOf(node), message });
+  #reject(node: { loc: hbs.AST.SourceLocation }, code: TemplateProblemCode, message: string): [] {
+    this.problems.push({ code, ...getPosition(node), message });
     return [];
   }
 }
 
-function positionOf({ loc }: { loc: hbs.AST.SourceLocation }): TextPosition {
+function getPosition({ loc }: { loc: hbs.AST.SourceLocation }): TextPosition {
   return { line: loc.start.line, column: loc.start.column + 1 };
 }
 
 /** A literal in place of a name counts as a name: `{{"a b"}}` is the field "a b". */
-function asPath(node: hbs.AST.Expression): PathExpression {
-  const position = positionOf(node);
+function toPath(node: hbs.AST.Expression): PathExpression {
+  const position = getPosition(node);
   if (node.type === "PathExpression") {
     const { data: isData, depth, parts, original } = node as hbs.AST.PathExpression;
     return { kind: "path", isData, depth, parts, text: original, position };
@@ -206,19 +207,20 @@ function isHelperName(name: string): name is HelperName {
   return (helperNames as readonly string[]).includes(name);
 }
 
-function notABlock(name: string): [TemplateProblemCode, string] {
+function describeUnknownBlock(name: string): [TemplateProblemCode, string] {
   if (isHelperName(name)) return ["TemplateArguments", `${name} is not a block: use {{${name} …}}.`];
-  const meant = nearest(name, blockNames);
-  const hint = meant === null ? `Use {{#if ${name}}}, {{#each ${name}}} or {{#with ${name}}}.` : `Did you mean {{#${meant}}}?`;
+  const suggestion = findClosestMatch(name, blockNames);
+  const hint =
+    suggestion === null ? `Use {{#if ${name}}}, {{#each ${name}}} or {{#with ${name}}}.` : `Did you mean {{#${suggestion}}}?`;
   return ["TemplateUnknownHelper", `Unknown block "${name}". ${hint}`];
 }
 
-function unknownHelper(name: string): string {
-  const meant = nearest(name, helperNames);
-  const hint = meant === null ? `Allowed: ${helperNames.join(", ")}.` : `Did you mean "${meant}"?`;
+function describeUnknownHelper(name: string): string {
+  const suggestion = findClosestMatch(name, helperNames);
+  const hint = suggestion === null ? `Allowed: ${helperNames.join(", ")}.` : `Did you mean "${suggestion}"?`;
   return `Unknown helper "${name}". ${hint}`;
 }
 
-function includeZeroHint(name: BlockName): string {
+function formatIncludeZeroHint(name: BlockName): string {
   return name === "if" || name === "unless" ? " Allowed: includeZero." : "";
 }

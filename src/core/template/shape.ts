@@ -1,7 +1,7 @@
 import { z } from "zod";
 import {
   commentDataSchema,
-  seenDataSchema,
+  filterDataSchema,
   statusContextSchema,
   streamDataSchema,
   templateContextSchema,
@@ -27,22 +27,22 @@ interface JsonSchema {
 }
 
 /** The data for templates (core/event-schema/event-data.ts). */
-export const contextShape: ValueShape = shapeOf(z.toJSONSchema(templateContextSchema) as JsonSchema);
+export const contextShape: ValueShape = toValueShape(z.toJSONSchema(templateContextSchema) as JsonSchema);
 
 /** The data for conditions. */
-export const eventShape: ValueShape = shapeOf(z.toJSONSchema(seenDataSchema) as JsonSchema);
+export const eventShape: ValueShape = toValueShape(z.toJSONSchema(filterDataSchema) as JsonSchema);
 
 /** The data for the name of a commit status. */
-export const streamShape: ValueShape = shapeOf(z.toJSONSchema(streamDataSchema) as JsonSchema);
+export const streamShape: ValueShape = toValueShape(z.toJSONSchema(streamDataSchema) as JsonSchema);
 
 /** The data for the description of a commit status. */
-export const statusShape: ValueShape = shapeOf(z.toJSONSchema(statusContextSchema) as JsonSchema);
+export const statusShape: ValueShape = toValueShape(z.toJSONSchema(statusContextSchema) as JsonSchema);
 
 /** The data for the body of a pull request's comment. */
-export const commentShape: ValueShape = shapeOf(z.toJSONSchema(commentDataSchema) as JsonSchema);
+export const commentShape: ValueShape = toValueShape(z.toJSONSchema(commentDataSchema) as JsonSchema);
 
 /** The data for the templates of a webhook's follow-up, which remembers values of these names. */
-export function followUpShape(names: readonly string[]): ValueShape {
+export function buildFollowUpShape(names: readonly string[]): ValueShape {
   const remembered: ValueShape = { kind: "object", fields: new Map(names.map((it) => [it, { kind: "text" }])) };
   return {
     kind: "object",
@@ -51,7 +51,7 @@ export function followUpShape(names: readonly string[]): ValueShape {
 }
 
 /** The shape of a field, an item (`.[0]`) or a length; null if there is none of that name. */
-export function fieldOf(shape: ValueShape, name: string): ValueShape | null {
+export function getFieldShape(shape: ValueShape, name: string): ValueShape | null {
   if (shape.kind === "object") return shape.fields.get(name) ?? shape.others ?? null;
   const hasLength = shape.kind === "list" || shape.kind === "text";
   if (hasLength && name === "length") return { kind: "number" };
@@ -59,18 +59,18 @@ export function fieldOf(shape: ValueShape, name: string): ValueShape | null {
 }
 
 /** The shape of the field with this full name, like `gitRepo.name`; null if there is none. */
-export function shapeAt(root: ValueShape, name: string): ValueShape | null {
-  return name.split(".").reduce<ValueShape | null>((shape, part) => shape && fieldOf(shape, part), root);
+export function getShapeAtPath(root: ValueShape, name: string): ValueShape | null {
+  return name.split(".").reduce<ValueShape | null>((shape, part) => shape && getFieldShape(shape, part), root);
 }
 
 /** The names that may follow a value of this shape. */
-export function fieldNames(shape: ValueShape): readonly string[] {
+export function listFieldNames(shape: ValueShape): readonly string[] {
   if (shape.kind === "object") return [...shape.fields.keys()];
   return shape.kind === "list" || shape.kind === "text" ? ["length"] : [];
 }
 
 /** Every field of the context by its full name, the shallow ones first: `gitRepo.name`. Items of lists are left out. */
-export function fullNames(shape: ValueShape): readonly string[] {
+export function listFullFieldNames(shape: ValueShape): readonly string[] {
   const names: string[] = [];
   const open: { prefix: string; shape: ValueShape }[] = [{ prefix: "", shape }];
   for (let next = open.shift(); next !== undefined; next = open.shift()) {
@@ -83,18 +83,18 @@ export function fullNames(shape: ValueShape): readonly string[] {
   return names;
 }
 
-function shapeOf(schema: JsonSchema): ValueShape {
+function toValueShape(schema: JsonSchema): ValueShape {
   const alternative = schema.anyOf?.find((it) => it.type !== "null");
-  if (alternative !== undefined) return shapeOf(alternative);
+  if (alternative !== undefined) return toValueShape(alternative);
   switch (schema.type) {
     case "object":
       return {
         kind: "object",
-        fields: new Map(Object.entries(schema.properties ?? {}).map(([name, it]) => [name, shapeOf(it)])),
-        ...(typeof schema.additionalProperties === "object" && { others: shapeOf(schema.additionalProperties) }),
+        fields: new Map(Object.entries(schema.properties ?? {}).map(([name, it]) => [name, toValueShape(it)])),
+        ...(typeof schema.additionalProperties === "object" && { others: toValueShape(schema.additionalProperties) }),
       };
     case "array":
-      return { kind: "list", item: shapeOf(schema.items ?? {}) };
+      return { kind: "list", item: toValueShape(schema.items ?? {}) };
     case "integer":
     case "number":
       return { kind: "number" };

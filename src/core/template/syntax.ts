@@ -5,7 +5,7 @@ export interface TextPosition {
 }
 
 /** The position of the character at `index`. */
-export function positionAt(source: string, index: number): TextPosition {
+export function getTextPosition(source: string, index: number): TextPosition {
   const lines = source.slice(0, index).split("\n");
   return { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
 }
@@ -71,7 +71,7 @@ export interface PathExpression {
 export interface CallExpression {
   readonly kind: "call";
   readonly helper: HelperName;
-  /** As many as the helper takes (`helpersOfTwo`). */
+  /** As many as the helper takes (`binaryHelpers`). */
   readonly parameters: readonly Expression[];
   readonly position: TextPosition;
 }
@@ -94,6 +94,6 @@ export const helperNames = [
 ] as const;
 export type HelperName = (typeof helperNames)[number];
 /** The helpers that take two arguments; all others take one. */
-export const helpersOfTwo: ReadonlySet<string> = new Set<HelperName>(["cut", "more", "eq", "lt", "gt"]);
+export const binaryHelpers: ReadonlySet<string> = new Set<HelperName>(["cut", "more", "eq", "lt", "gt"]);
 export const blockNames = ["if", "unless", "each", "with"] as const;
 export type BlockName = (typeof blockNames)[number];

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { escapeDiscord, escapeMarkdown, escapeSlack } from "./escape-markdown.ts";
-import { oneLine, oneLineName, printable } from "./one-line.ts";
+import { toOneLine, toOneLineName, toPrintable } from "./one-line.ts";
 
 test.each([
   ["Persian", "می\u200Cشود"],
@@ -11,7 +11,7 @@ test.each([
   ["a variation selector", "🏳\uFE0F\u200D🌈"],
   ["the flag of Wales", "🏴\u{E0067}\u{E0062}\u{E0077}\u{E006C}\u{E0073}\u{E007F}"],
 ])("%s stays whole", (_, text) => {
-  for (const write of [oneLine, printable, escapeMarkdown, escapeDiscord, escapeSlack]) expect(write(text)).toBe(text);
+  for (const write of [toOneLine, toPrintable, escapeMarkdown, escapeDiscord, escapeSlack]) expect(write(text)).toBe(text);
 });
 
 test.each([
@@ -21,9 +21,9 @@ test.each([
   ["a message in joiners", `é${"\u200C\u200D".repeat(20)}a`, "é\u200Ca"],
   ["tags that make no flag", "🏴\u{E0068}\u{E0069}\u{E007F}", "🏴"],
 ])("%s: what is hidden is removed", (_, text, left) => {
-  expect([oneLine(text), printable(text)]).toEqual([left.trim(), left]);
+  expect([toOneLine(text), toPrintable(text)]).toEqual([left.trim(), left]);
 });
 
 test("a name keeps no joiner", () => {
-  expect(oneLineName(" gate/é\u200D\n")).toBe("gate/é");
+  expect(toOneLineName(" gate/é\u200D\n")).toBe("gate/é");
 });

@@ -8,27 +8,27 @@ const invisible = new RegExp(String.raw`(\p{RGI_Emoji_Tag_Sequence})|[[\p{Cc}\p{
 /**
  * Matches a joiner that shapes nothing, and so can only hide something. Persian, the scripts of India and emoji need the others.
  */
-const idleJoiner = new RegExp(String.raw`${joiner}(?<!${shaped}.)(?!(?<=\S.)${shaped})`, "gv");
+const unneededJoiner = new RegExp(String.raw`${joiner}(?<!${shaped}.)(?!(?<=\S.)${shaped})`, "gv");
 
 /**
  * Turns untrusted text into one printable line. Each run of white space becomes one space. Control characters, lone surrogates
  * and invisible format characters (Unicode category Cf, which can hide or reverse text) are removed, except those that a word or
  * an emoji needs. Reads at most `max` UTF-16 units, so that 1 MB of text costs no more than a page.
  */
-export function oneLine(text: string, max = 8_192): string {
-  return visible(text.slice(0, max).replaceAll(/[\s\u0085]+/gu, " ")).trim();
+export function toOneLine(text: string, max = 8_192): string {
+  return stripInvisible(text.slice(0, max).replaceAll(/[\s\u0085]+/gu, " ")).trim();
 }
 
-/** As `oneLine`, but nothing invisible stays, because two names that look the same must be the same. */
-export function oneLineName(text: string, max?: number): string {
-  return oneLine(text, max).replaceAll(/\p{Cf}/gu, "");
+/** As `toOneLine`, but nothing invisible stays, because two names that look the same must be the same. */
+export function toOneLineName(text: string, max?: number): string {
+  return toOneLine(text, max).replaceAll(/\p{Cf}/gu, "");
 }
 
-/** As `oneLine`, but keeps line ends (as "\n") and tabs: for fenced blocks. */
-export function printable(text: string): string {
-  return visible(text.replaceAll(/\r\n?|[\u0085\u2028\u2029]/gu, "\n"));
+/** As `toOneLine`, but keeps line ends (as "\n") and tabs: for fenced blocks. */
+export function toPrintable(text: string): string {
+  return stripInvisible(text.replaceAll(/\r\n?|[\u0085\u2028\u2029]/gu, "\n"));
 }
 
-function visible(text: string): string {
-  return text.replaceAll(invisible, "$1").replaceAll(idleJoiner, "");
+function stripInvisible(text: string): string {
+  return text.replaceAll(invisible, "$1").replaceAll(unneededJoiner, "");
 }

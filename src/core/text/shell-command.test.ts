@@ -1,19 +1,19 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { paste } from "../../../test/support/samples/paste.ts";
-import { type Argument, pipeCommands, shellCommand } from "./shell-command.ts";
+import { type ShellArgument, pipeCommands, buildShellCommand } from "./shell-command.ts";
 
-test.each<[readonly Argument[], string]>([
+test.each<[readonly ShellArgument[], string]>([
   [["kubectl", "logs", "a b", { "--tail": "20" }], "kubectl logs 'a b' --tail 20"],
   [["kubectl", { "--wait": true, "--context": undefined, "--filename": "-" }], "kubectl --wait --filename -"],
   [["echo", "", "=a", "~", "*"], "echo '' '=a' '~' '*'"],
   [["echo", String.raw`it's a\b`], String.raw`echo 'it'\''s a'\\'b'`],
   [["helm", { "--set": { prefix: "a b=", variable: "IMAGE", suffix: ";" } }], `helm --set 'a b='"\${IMAGE:?}"';'`],
 ])("%j is %s", (args, command) => {
-  expect(shellCommand(args)).toBe(command);
+  expect(buildShellCommand(args)).toBe(command);
 });
 
-test.each<Argument>([
+test.each<ShellArgument>([
   "--kubeconfig=/tmp/theirs",
   "-A",
   "a\nmarker",
@@ -24,7 +24,7 @@ test.each<Argument>([
   { variable: "A}$(marker)" },
   { variable: "HOME", prefix: "--as=" },
 ])("the shell rejects a command with %j", (argument) => {
-  const command = shellCommand(["kubectl", argument]);
+  const command = buildShellCommand(["kubectl", argument]);
   expect(command).toMatch(/^[ -~]+$/);
   expect(paste(command, { env: { HOME: "/" } })).toMatchObject({ calls: [], stderr: expect.stringContaining("INVALID_VALUE") });
 });
@@ -34,7 +34,7 @@ test.each(["/bin/sh", "/bin/bash"])("%s passes any other text on as one argument
   const texts = fc.string({ unit: parts }).filter((it) => !/^ | $| {2}/.test(it));
   fc.assert(
     fc.property(fc.array(texts, { minLength: 10 }), (args) => {
-      expect(paste(shellCommand(["kubectl", ...args]), { shell }).calls).toEqual([["kubectl", ...args]]);
+      expect(paste(buildShellCommand(["kubectl", ...args]), { shell }).calls).toEqual([["kubectl", ...args]]);
     }),
     { numRuns: 30 },
   );
@@ -42,6 +42,6 @@ test.each(["/bin/sh", "/bin/bash"])("%s passes any other text on as one argument
 
 test("a long manifest arrives whole through a pipe", () => {
   const manifest = JSON.stringify({ names: Array.from({ length: 50 }, () => "a".repeat(253)) });
-  const command = pipeCommands(shellCommand(["echo", manifest]), shellCommand(["kubectl", { "--filename": "-" }]));
+  const command = pipeCommands(buildShellCommand(["echo", manifest]), buildShellCommand(["kubectl", { "--filename": "-" }]));
   expect(paste(command).input).toBe(`${manifest}\n`);
 });

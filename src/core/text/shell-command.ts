@@ -1,4 +1,4 @@
-import { oneLineName } from "./one-line.ts";
+import { toOneLineName } from "./one-line.ts";
 
 declare const isQuoted: unique symbol;
 
@@ -6,16 +6,16 @@ declare const isQuoted: unique symbol;
 export type ShellCommand = string & { readonly [isQuoted]: true };
 
 /** A value that the user supplies in a shell variable. The shell rejects the command while the variable is unset. */
-export interface Variable {
+export interface ShellVariable {
   readonly variable: string;
   readonly prefix?: string;
   readonly suffix?: string;
 }
 
 /** Options by name. `true` is an option without a value, and `undefined` is left out. */
-export type Options = { readonly [name: `-${string}`]: string | Variable | true | undefined };
+export type ShellOptions = { readonly [name: `-${string}`]: string | ShellVariable | true | undefined };
 
-export type Argument = string | Variable | Options;
+export type ShellArgument = string | ShellVariable | ShellOptions;
 
 /** Replaces a value that could be read as an option, or that a terminal would not show as it is. No valid name is like that. */
 const invalidValue = '"${INVALID_VALUE:?}"';
@@ -24,7 +24,7 @@ const invalidValue = '"${INVALID_VALUE:?}"';
  * Builds a command to print. A string is always one argument and never an option, so it may be untrusted:
  * `["kubectl", "logs", "a b", { "--tail": "20" }]` gives `kubectl logs 'a b' --tail 20`.
  */
-export function shellCommand(args: readonly Argument[]): ShellCommand {
+export function buildShellCommand(args: readonly ShellArgument[]): ShellCommand {
   return args.flatMap(formatArgument).join(" ") as ShellCommand;
 }
 
@@ -32,7 +32,7 @@ export function pipeCommands(first: ShellCommand, second: ShellCommand): ShellCo
   return `${first} | ${second}` as ShellCommand;
 }
 
-function formatArgument(argument: Argument): readonly string[] {
+function formatArgument(argument: ShellArgument): readonly string[] {
   if (typeof argument === "string") return [quote(argument)];
   if (!("variable" in argument))
     return Object.entries(argument).flatMap(([name, value]) =>
@@ -44,7 +44,7 @@ function formatArgument(argument: Argument): readonly string[] {
 }
 
 function quote(text: string): string {
-  if (/^-./.test(text) || oneLineName(text, text.length) !== text) return invalidValue;
+  if (/^-./.test(text) || toOneLineName(text, text.length) !== text) return invalidValue;
   // zsh expands a leading "=", and fish reads a backslash between single quotes.
   return /^(?!=)[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll(/['\\]/g, String.raw`'\$&'`)}'`;
 }

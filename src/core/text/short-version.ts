@@ -1,14 +1,14 @@
-import { lengthOf } from "./cut.ts";
+import { countCodePoints } from "./truncate.ts";
 
 /** A version with a commit's SHA in it, with that SHA as short as git shows it. */
-export function withShortSha(version: string): string {
+export function shortenShaInVersion(version: string): string {
   return version.replaceAll(/(?<![0-9a-z])[0-9a-f]{20,}(?![0-9a-z])/gi, (sha) => sha.slice(0, 7));
 }
 
 /** Cuts a version after one of its parts: `0.4.1-rc.121…`. A cut within a number would show another number. */
-export function cutVersion(version: string, max: number): string {
-  const short = withShortSha(version);
-  if (lengthOf(short) <= max) return short;
+export function truncateVersion(version: string, max: number): string {
+  const short = shortenShaInVersion(version);
+  if (countCodePoints(short) <= max) return short;
   const start = Array.from(short).slice(0, max).join("");
   return `${/^.*\w(?=[-_.+@ ])/.exec(start)?.[0] ?? start.slice(0, -1)}…`;
 }

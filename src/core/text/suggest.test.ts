@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { nearest } from "./suggest.ts";
+import { findClosestMatch } from "./suggest.ts";
 
 const events = ["GitRepoReady", "GitRepoFailed", "BundleDeployed", "BundleFailed"];
 
@@ -12,5 +12,5 @@ test.each([
   ["GitRepo", null, "a beginning"],
   ["", null, "no word"],
 ])("%s means %s: %s", (word, meant, _why) => {
-  expect(nearest(word, events)).toBe(meant);
+  expect(findClosestMatch(word, events)).toBe(meant);
 });

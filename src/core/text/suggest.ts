@@ -5,24 +5,24 @@ const suffixLengthMin = 4;
  * The candidate that was probably meant: at most a third of the characters, and no more than 3, are different; else the only one
  * that ends with the word, as GitRepoReady does with "ready". null if none is near.
  */
-export function nearest(word: string, candidates: Iterable<string>): string | null {
-  const known = [...candidates];
+export function findClosestMatch(word: string, candidates: Iterable<string>): string | null {
+  const all = [...candidates];
   const text = word.toLowerCase();
   let best: string | null = null;
   let bestDistance = Math.min(3, Math.floor(Math.max(word.length, 3) / 3)) + 1;
-  for (const candidate of known) {
-    const distance = differences(text, candidate.toLowerCase(), bestDistance);
+  for (const candidate of all) {
+    const distance = computeEditDistance(text, candidate.toLowerCase(), bestDistance);
     if (distance >= bestDistance) continue;
     best = candidate;
     bestDistance = distance;
   }
   if (best !== null || text.length < suffixLengthMin) return best;
-  const [only = null, another] = known.filter((it) => it.toLowerCase().endsWith(text));
+  const [only = null, another] = all.filter((it) => it.toLowerCase().endsWith(text));
   return another === undefined ? only : null;
 }
 
 /** The edit distance (insertions, deletions, changes and swaps of adjacent characters), capped at `limit`. */
-function differences(a: string, b: string, limit: number): number {
+function computeEditDistance(a: string, b: string, limit: number): number {
   if (Math.abs(a.length - b.length) >= limit || a.length > 64) return limit;
   let beforePrevious: number[] = [];
   let previous = Array.from({ length: b.length + 1 }, (_, index) => index);
@@ -31,8 +31,8 @@ function differences(a: string, b: string, limit: number): number {
     for (let j = 1; j <= b.length; j += 1) {
       const changed = (previous[j - 1] ?? 0) + (a[i - 1] === b[j - 1] ? 0 : 1);
       let least = Math.min(changed, (previous[j] ?? 0) + 1, (row[j - 1] ?? 0) + 1);
-      const isExchange = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
-      if (isExchange) least = Math.min(least, (beforePrevious[j - 2] ?? 0) + 1);
+      const isSwap = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
+      if (isSwap) least = Math.min(least, (beforePrevious[j - 2] ?? 0) + 1);
       row.push(least);
     }
     beforePrevious = previous;

@@ -1,5 +1,5 @@
 import type { Stage } from "./stage.ts";
-import type { Spell } from "./tracking/health.ts";
+import type { TimedFlag } from "./tracking/health.ts";
 
 /** One bundle on one cluster, as the readers of a verdict see it. */
 export interface BundleOnCluster {
@@ -17,7 +17,7 @@ export interface BundleOnCluster {
   readonly runsMs: number;
   /** What the agent reports as wrong, also within the grace period. Absent for a wait, and while the agent is offline. */
   readonly symptom?: "error" | "NotReady" | "Modified" | undefined;
-  readonly outage: Spell;
+  readonly outage: TimedFlag;
   /** See `loopEndMs` in tracking/health.ts. */
   readonly loopEndMs: number;
   /** Set while the bundle lacks Pods, and at least half still serve. `message` is Fleet's. */

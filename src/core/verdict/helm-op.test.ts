@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { Inventory } from "../fleet/inventory.ts";
-import { project } from "../fleet/project.ts";
+import { projectObject } from "../fleet/project.ts";
 import { limits } from "../limits.ts";
 import { timingDefaults } from "../notification/resolving/defaults.ts";
-import { judge } from "./judge.ts";
-import { newMemory, track } from "./tracking/track.ts";
+import { evaluateRollout } from "./evaluate.ts";
+import { newMemory, updateMemory } from "./tracking/track.ts";
 
 const registry = "oci://registry.example.com/shop";
 const notFound = { type: "Accepted", status: "False", message: "could not get a chart version: no tag matches" };
@@ -14,14 +14,14 @@ function judged(version: string, status: object) {
   const inventory = new Inventory();
   const metadata = { uid: "u", namespace: "fleet-default", name: "shop", generation: 1 };
   const spec = { helm: { repo: registry, ...(version !== "" && { version }) } };
-  const record = project({ kind: "HelmOp", metadata, spec, status });
+  const record = projectObject({ kind: "HelmOp", metadata, spec, status });
   if (record === null) throw new Error("a HelmOp has a record");
   inventory.apply({ kind: "put", record });
   const view = inventory.view("u");
   if (view === null) throw new Error("a HelmOp is found as a GitRepo is");
   const memory = newMemory();
-  for (const now of [1_000, 1_000 + limits.refusedMs, 901_000]) track(memory, view, now);
-  const { key, phase, failure, waitingFor } = judge(
+  for (const now of [1_000, 1_000 + limits.rejectedMs, 901_000]) updateMemory(memory, view, now);
+  const { key, phase, failure, waitingFor } = evaluateRollout(
     { view, memory, timing: timingDefaults, modified: "failure" },
     901_000,
   ).rollout;

@@ -1,7 +1,7 @@
 import type { RolloutPhase } from "./rollout.ts";
 
 /** What is known of a rollout, a group of rollouts, a bundle, or a bundle on one cluster. */
-interface Evidence {
+interface PhaseEvidence {
   /** True if a problem will not fix itself, or has outlasted its grace. */
   readonly hasFailed: boolean;
   /** True if nothing is left to wait for but the settle time. */
@@ -17,7 +17,7 @@ interface Evidence {
  * Turns evidence into a phase, for every subject that is judged. The callers differ only in their evidence. Nothing is
  * remembered, so a subject that has failed is ready once it runs again and has settled.
  */
-export function phaseOf({ hasFailed, isDeployed, hasSettled }: Evidence): RolloutPhase {
+export function computePhase({ hasFailed, isDeployed, hasSettled }: PhaseEvidence): RolloutPhase {
   if (hasFailed) return "failed";
   return isDeployed && (hasSettled?.() ?? true) ? "ready" : "deploying";
 }

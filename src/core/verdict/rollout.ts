@@ -1,9 +1,9 @@
-import type { GitValues } from "../fleet/helm-values.ts";
+import type { GitValuesScope } from "../fleet/helm-values.ts";
 import type { AppName, BundleRecord, GitRepoRecord } from "../fleet/record.ts";
 import type { BundleVersions, Version } from "../fleet/version.ts";
-import type { Damage, Origin } from "./failures/failure-states.ts";
+import type { DriftState, FailureOrigin } from "./failures/failure-states.ts";
 import type { ReasonCode } from "./reasons/reason-codes.ts";
-import type { Part, PlacesByBundle, TargetStages } from "./stage.ts";
+import type { BundlePart, SelectionsByBundle, TargetStages } from "./stage.ts";
 import type { BundleOnCluster } from "./bundle-on-cluster.ts";
 
 export type { BundleOnCluster };
@@ -37,8 +37,8 @@ export interface Reason {
   readonly checkinMs?: number | undefined;
 }
 
-/** The cause of a failed rollout. It is in one state of `Origin`, and in one of `Damage`. */
-export type Failure = FailureFacts & Origin & Damage;
+/** The cause of a failed rollout. It is in one state of `FailureOrigin`, and in one of `DriftState`. */
+export type Failure = FailureFacts & FailureOrigin & DriftState;
 
 /** What a failure has in every state. `clusters` is empty unless `kind` is "cluster". */
 interface FailureFacts {
@@ -135,7 +135,7 @@ export interface Rollout {
    */
   readonly wanted: boolean;
   /** Set only if the rollout failed and every cluster runs another commit. */
-  readonly former?: FormerCommit;
+  readonly previous?: PreviousCommit;
   /** Absent for a group. */
   readonly targetBundles?: TargetBundles;
   /** core/reconcile adds this to a finished verdict. Absent for a group. */
@@ -162,25 +162,25 @@ export interface TargetBundles {
   /** The bundles that Fleet is still taking off the target. */
   readonly leaving: ReadonlySet<string>;
   /** Counts the clusters that have any of these bundles. Other bundles do not affect a cluster's status here. */
-  readonly countsOf: (names: readonly string[], places?: PlacesByBundle) => ClusterCounts;
+  readonly countClusters: (names: readonly string[], selections?: SelectionsByBundle) => ClusterCounts;
 }
 
 /** The ways in which Pods show that they will not become ready by waiting. */
-export const podFaults = ["image", "configuration", "memory", "crash", "scheduling"] as const;
-export type PodFault = (typeof podFaults)[number];
+export const podFailureKinds = ["image", "configuration", "memory", "crash", "scheduling"] as const;
+export type PodFailureKind = (typeof podFailureKinds)[number];
 
 /** A sign that a bundle will not run, although its grace or deadline may not be over. */
-export interface BundleTrouble {
+export interface BundleProblem {
   /** One cluster that shows the trouble, as in `BundleOnCluster.key`; "" for an error of the Bundle itself. */
   readonly cluster: string;
   /** True if the trouble began before the rollout's commit. */
-  readonly isStanding: boolean;
+  readonly isPreexisting: boolean;
   /** Set if the bundle's Pods show a fault. */
-  readonly pods?: PodTrouble;
+  readonly pods?: PodProblem;
 }
 
-export interface PodTrouble {
-  readonly fault: PodFault;
+export interface PodProblem {
+  readonly failureKind: PodFailureKind;
   /** The Pods' cause. Untrusted. */
   readonly text: string;
   /** True if a container has ended at least twice within a few minutes. */
@@ -202,8 +202,8 @@ export interface TargetBundle {
   /** The bundle's phase, whatever the GitRepo's other bundles do. */
   readonly phase: RolloutPhase;
   /**
-   * The verdict as if the GitRepo had only this bundle; read it with `healthOf`. Set if the GitRepo has several bundles, and some
-   * cluster does not run this bundle well.
+   * The verdict as if the GitRepo had only this bundle; read it with `computeAppHealth`. Set if the GitRepo has several bundles,
+   * and some cluster does not run this bundle well.
    */
   readonly alone?: Rollout | undefined;
   /**
@@ -212,12 +212,12 @@ export interface TargetBundle {
    */
   readonly failed?: Rollout | undefined;
   /** True if Fleet cannot apply the commit, but every cluster has run its copy of the bundle well for the settle time. */
-  readonly runsWellMeanwhile: boolean;
+  readonly isStillHealthy: boolean;
   /** True if, in addition, Fleet's Job has failed, and every cluster has the Bundle as an earlier Job wrote it. */
-  readonly runsBehindJob?: boolean;
+  readonly isHealthyAfterJobFailure?: boolean;
   /** The commit whose change of the bundle has not run yet, or has run only in this rollout; "" if there is none. */
   readonly changedBy: string;
-  readonly trouble?: BundleTrouble | undefined;
+  readonly problem?: BundleProblem | undefined;
   /** True if the last cluster that lost the bundle did so although the Bundle had not changed. */
   readonly isUntargeted: boolean;
   readonly clusterCount: number;
@@ -232,7 +232,8 @@ export interface TargetBundle {
    * include the values, so other values give other hashes. `parts` has the same for each of `facts.parts`.
    */
   readonly values?:
-    | (OptionIds & Pick<Part, "stage"> & { readonly from: GitValues; readonly parts?: readonly (Part & OptionIds)[] })
+    | (OptionIds &
+        Pick<BundlePart, "stage"> & { readonly from: GitValuesScope; readonly parts?: readonly (BundlePart & OptionIds)[] })
     | undefined;
 }
 
@@ -268,7 +269,7 @@ export interface BundleFacts {
 }
 
 /** The facts in which the parts of a bundle can differ. */
-export interface PartFacts extends Part, Pick<BundleFacts, "digest" | "chartVersion" | "versions" | "running"> {}
+export interface PartFacts extends BundlePart, Pick<BundleFacts, "digest" | "chartVersion" | "versions" | "running"> {}
 
 /** The images of a bundle's workloads on the clusters that share a deployment id. */
 export interface RunningImages {
@@ -280,7 +281,7 @@ export interface RunningImages {
   readonly images: readonly Version[];
 }
 
-export interface FormerCommit {
+export interface PreviousCommit {
   readonly commit: string;
   /** True once the commit has run for `settle`. Before that it does not count as deployed. */
   readonly hasSettled: boolean;

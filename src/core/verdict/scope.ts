@@ -1,35 +1,35 @@
 import type { GitRepoView } from "../fleet/inventory.ts";
-import type { BundleDeploymentRecord, BundleRecord, ClusterRecord, DeploymentPlace } from "../fleet/record.ts";
+import type { BundleDeploymentRecord, BundleRecord, ClusterRecord, DeploymentLocation } from "../fleet/record.ts";
 import type { Assignment } from "./tracking/assignment.ts";
 import type { RolloutMemory } from "./tracking/memory.ts";
 import type { Timing } from "./timing.ts";
 import type { StageFinder } from "./stage.ts";
 
 /** The GitRepo to judge. `track` must have updated `memory` from `view`. */
-export interface GitRepoToJudge {
+export interface GitRepoToEvaluate {
   readonly view: GitRepoView;
   readonly memory: RolloutMemory;
   /** Without this, no stage is known. */
-  readonly staging?: StageFinder | undefined;
+  readonly stageResolver?: StageFinder | undefined;
   /** True if any Notification has `maxOffline` for the cluster. Without this, only the scope's own setting is known. */
   readonly mayBeOffline?: ((cluster: ClusterRecord) => boolean) | undefined;
 }
 
 /** The settings by which the clusters of one target are judged. */
-export interface JudgingSettings {
-  readonly timing: JudgeTiming;
+export interface EvaluationSettings {
+  readonly timing: EvaluationTiming;
   readonly modified: "failure" | "ignore";
   /** How many offline clusters an outcome may leave out: a number, or a percentage such as "10%". Absent: none. */
   readonly maxOffline?: number | string;
 }
 
-export interface TargetSettings extends JudgingSettings {
+export interface TargetSettings extends EvaluationSettings {
   /** "" for the unnamed target. */
   readonly target: string;
 }
 
 /** The target that a cluster belongs to. */
-export interface Claim {
+export interface TargetMatch {
   readonly target: string;
   /**
    * The time at which the cluster left the target `from`, which restarts the settle time in both targets. -Infinity and "" if it
@@ -40,31 +40,31 @@ export interface Claim {
 }
 
 /** One GitRepo in one target of a Notification. */
-export interface Scope extends GitRepoToJudge, TargetSettings {}
+export interface Scope extends GitRepoToEvaluate, TargetSettings {}
 
 /** One GitRepo, its clusters divided among targets. */
-export interface Division extends GitRepoToJudge {
+export interface TargetPartition extends GitRepoToEvaluate {
   /** Each target once. */
   readonly targets: readonly TargetSettings[];
   /** The target of a BundleDeployment's cluster; null if the cluster was never seen, and so may belong to any target. */
-  readonly claimOn: (deployment: DeploymentPlace) => Claim | null;
+  readonly matchTarget: (deployment: DeploymentLocation) => TargetMatch | null;
 }
 
-export type JudgeTiming = Omit<Timing, "maxHoldMs">;
+export type EvaluationTiming = Omit<Timing, "maxHoldMs">;
 
 /** The claim on every cluster if there is only the unnamed target. */
-export const wholeClaim: Claim = { target: "", movedMs: -Infinity, from: "" };
+export const unnamedTargetMatch: TargetMatch = { target: "", movedMs: -Infinity, from: "" };
 
 /** Returns a function that shows the GitRepo as if it had only one of its bundles. */
-export function dividingByBundle(division: Division): (bundle: BundleRecord) => Division {
-  const { view, memory } = division;
+export function createBundleNarrower(partition: TargetPartition): (bundle: BundleRecord) => TargetPartition {
+  const { view, memory } = partition;
   let byBundle: ReadonlyMap<string, readonly (readonly [string, BundleDeploymentRecord])[]> | undefined;
   return (bundle) => {
     byBundle ??= Map.groupBy(view.bundleDeployments, ([, it]) => it.bundleName);
     const bundleDeployments = new Map(byBundle.get(bundle.name));
     const assignment = memory.bundles.get(bundle.uid);
     return {
-      ...division,
+      ...partition,
       view: { ...view, bundles: new Map([[bundle.uid, bundle]]), bundleDeployments },
       memory: {
         ...memory,
@@ -74,12 +74,12 @@ export function dividingByBundle(division: Division): (bundle: BundleRecord) => 
         hasAllDeployments: bundleDeployments.size === bundle.desiredReady,
         removed: { clusters: new Map(), bundles: new Set() },
         isChangedEverywhere: false,
-        former: null,
+        previous: null,
       },
     };
   };
 }
 
-export function bundleAssignment({ memory }: GitRepoToJudge, name: string): Assignment | undefined {
+export function getBundleAssignment({ memory }: GitRepoToEvaluate, name: string): Assignment | undefined {
   return memory.bundles.get(memory.bundlesByName.get(name)?.uid ?? "");
 }

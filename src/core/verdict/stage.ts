@@ -1,6 +1,6 @@
-import type { DeploymentPlace } from "../fleet/record.ts";
+import type { DeploymentLocation } from "../fleet/record.ts";
 
-// core/app/stage.ts has the rule, and core/state/staging.ts applies it to a GitRepo.
+// core/app/stage.ts has the rule, and core/state/stage-resolver.ts applies it to a GitRepo.
 
 /** The stage of a bundle on a cluster. */
 export interface Stage {
@@ -16,16 +16,16 @@ export const unknownStage: Stage = { name: "", isProduction: true };
 
 /** What a verdict asks about the stages of its GitRepo. */
 export interface StageFinder {
-  stageOn(deployment: DeploymentPlace, target: string): Stage;
+  getStage(deployment: DeploymentLocation, target: string): Stage;
   /** See `BundleFacts.stages`. */
-  clusterStagesOf(bundle: string, target: string): readonly string[] | undefined;
+  listClusterStages(bundle: string, target: string): readonly string[] | undefined;
 }
 
 /** The stages of a rollout's target. Each list is in the order in which a change passes them. */
 export interface TargetStages<Verdict> {
   /** The stages of all bundles. Empty if the target has no cluster. */
   readonly all: readonly Stage[];
-  readonly ofBundle: (bundle: string) => readonly Stage[];
+  readonly listForBundle: (bundle: string) => readonly Stage[];
   /** True if some cluster of the GitRepo's namespace has this stage, whether or not it runs the GitRepo. */
   readonly hasCluster: (stage: string) => boolean;
   /** Absent if only this GitRepo was read, as by a command. */
@@ -49,31 +49,31 @@ export interface StagedCluster {
 }
 
 /** The listed clusters, or else all that no other part lists, among those with this stage or without one (bundles/parts.ts). */
-export interface Part {
+export interface BundlePart {
   readonly stage?: string | undefined;
   readonly clusters?: readonly string[] | undefined;
 }
 
 /** The clusters that are meant, or with `isExcept` those that are not. */
-export interface ClusterChoice {
+export interface ClusterFilter {
   readonly clusters: readonly string[];
   readonly isExcept?: true | undefined;
 }
 
 /**
- * Some of a bundle's clusters, in a form that stays small. Where `Places` are absent, all clusters are meant. Its own choice is
- * among the clusters that give no stage.
+ * Some of a bundle's clusters, in a form that stays small. Where `ClusterSelection` are absent, all clusters are meant. Its own
+ * choice is among the clusters that give no stage.
  */
-export interface Places extends ClusterChoice {
+export interface ClusterSelection extends ClusterFilter {
   readonly stages: readonly string[];
   /** Those of `stages` of which only some clusters are meant. */
-  readonly partly?: readonly (ClusterChoice & { readonly stage: string })[] | undefined;
+  readonly partly?: readonly (ClusterFilter & { readonly stage: string })[] | undefined;
 }
 
 /** By the name of the Bundle. */
-export type PlacesByBundle = Readonly<Record<string, Places | undefined>>;
+export type SelectionsByBundle = Readonly<Record<string, ClusterSelection | undefined>>;
 
 /** The name of a stage that a cluster gives; "" for any other stage. */
-export function clusterStageIn({ name, isOfCluster }: Stage): string {
+export function getClusterStageName({ name, isOfCluster }: Stage): string {
   return isOfCluster === true ? name : "";
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { projectCluster } from "../fleet/project-cluster.ts";
-import { contextNamesOf, rancherIdLabel, rancherIdOf } from "./access.ts";
+import { listContextNames, rancherIdLabel, getRancherId } from "./access.ts";
 
 function cluster(key: string, id: string) {
   const [namespace, name] = key.split("/");
@@ -16,10 +16,10 @@ test.each([
   ["a path", { "team-a/a": "../c-2", "team-a/b": "c-1/../c-2" }, ["", ""]],
 ])("a tenant's Cluster with %s", (_, labels, believed) => {
   const all = Object.entries(labels).map(([key, id]) => cluster(key, id));
-  expect(all.map((it) => rancherIdOf(it, all))).toEqual(believed);
+  expect(all.map((it) => getRancherId(it, all))).toEqual(believed);
 });
 
 test("a tenant's Cluster cannot take another's context by its name or its display name", () => {
-  expect(contextNamesOf(cluster("team-a/c-1", "c-1"))).toEqual(["team-a/c-1"]);
-  expect(contextNamesOf(cluster("fleet-default/c-1", "c-1"))).toEqual(["fleet-default/c-1", "c-1", "prod"]);
+  expect(listContextNames(cluster("team-a/c-1", "c-1"))).toEqual(["team-a/c-1"]);
+  expect(listContextNames(cluster("fleet-default/c-1", "c-1"))).toEqual(["fleet-default/c-1", "c-1", "prod"]);
 });

@@ -1,6 +1,6 @@
 import { isPlatformNamespace } from "../fleet/platform-namespace.ts";
 import { isObjectName } from "../fleet/raw-value.ts";
-import { keyOf } from "../fleet/record-key.ts";
+import { toObjectKey } from "../fleet/record-key.ts";
 import type { ClusterRecord } from "../fleet/record.ts";
 import { type Workload, workloadKinds } from "./workload.ts";
 
@@ -24,27 +24,27 @@ export const rancherIdLabel = "management.cattle.io/cluster-name";
  * another Cluster. Rancher keeps a Cluster for each ID, so a copied ID appears twice, and is refused. But a Cluster in a platform
  * namespace keeps its ID if the copy is a tenant's.
  */
-export function rancherIdOf(cluster: ClusterRecord, all: Iterable<ClusterRecord>): string {
+export function getRancherId(cluster: ClusterRecord, all: Iterable<ClusterRecord>): string {
   const id = cluster.labels[rancherIdLabel] ?? "";
   const isPlatform = isPlatformNamespace(cluster.namespace);
   if (!isObjectName(id) || (id === "local" && !isPlatform)) return "";
-  const rivals = [...all].filter((it) => it.uid !== cluster.uid && it.labels[rancherIdLabel] === id);
-  return rivals.some((it) => !isPlatform || isPlatformNamespace(it.namespace)) ? "" : id;
+  const duplicates = [...all].filter((it) => it.uid !== cluster.uid && it.labels[rancherIdLabel] === id);
+  return duplicates.some((it) => !isPlatform || isPlatformNamespace(it.namespace)) ? "" : id;
 }
 
 /**
  * The names that the cluster's context may have in a kubeconfig. A tenant chooses the names of its Clusters, so the context of a
  * tenant's Cluster must begin with the workspace.
  */
-export function contextNamesOf({ namespace, name, displayName }: ClusterRecord): readonly string[] {
-  return [...new Set([keyOf(namespace, name), ...(isPlatformNamespace(namespace) ? [name, displayName] : [])])];
+export function listContextNames({ namespace, name, displayName }: ClusterRecord): readonly string[] {
+  return [...new Set([toObjectKey(namespace, name), ...(isPlatformNamespace(namespace) ? [name, displayName] : [])])];
 }
 
 /**
  * The URL of the workload's page in Rancher. It follows the route `c-cluster-product-resource-namespace-id` of rancher/dashboard
  * (shell/config/router/routes.js).
  */
-export function rancherPageOf({ kind, namespace, name }: Workload, rancherUrl: string, id: string): string {
+export function buildRancherPageUrl({ kind, namespace, name }: Workload, rancherUrl: string, id: string): string {
   const type = [workloadKinds[kind].group, kind.toLowerCase()].filter(Boolean).join(".");
   return `${rancherUrl}/dashboard/c/${id}/explorer/${type}/${namespace}/${name}`;
 }

@@ -1,15 +1,15 @@
-import { clusterKeyOf } from "../fleet/record-key.ts";
+import { getClusterKey } from "../fleet/record-key.ts";
 import type { BundleDeploymentRecord } from "../fleet/record.ts";
-import { shortHash } from "../fleet/short-hash.ts";
-import { causeAgeMs, slowStartMs } from "../verdict/bundles/bundle-trouble.ts";
-import type { JudgedDeployment } from "../verdict/clusters/judged.ts";
+import { toShortHash } from "../fleet/short-hash.ts";
+import { waitCauseMinMs, slowStartMs } from "../verdict/bundles/bundle-problem.ts";
+import type { EvaluatedDeployment } from "../verdict/clusters/evaluate-deployment.ts";
 import { type ReasonCode, reasonCodes } from "../verdict/reasons/reason-codes.ts";
-import type { Reason, Rollout, TargetBundle, BundleTrouble } from "../verdict/rollout.ts";
-import { rancherIdOf, rancherPageOf } from "./access.ts";
+import type { Reason, Rollout, TargetBundle, BundleProblem } from "../verdict/rollout.ts";
+import { getRancherId, buildRancherPageUrl } from "./access.ts";
 import type { PodCause } from "./pod-cause.ts";
-import { type Sampling, byCluster, isAllowed, sample } from "./sample.ts";
-import { isSameWork } from "./workload-reads.ts";
-import { type Workload, workloadNamedBy } from "./workload.ts";
+import { type SamplingContext, compareByCluster, isInAllowedWorkspace, sampleWorkload } from "./sample.ts";
+import { isSameDeployment } from "./workload-reads.ts";
+import { type Workload, findReportedWorkload } from "./workload.ts";
 
 /**
  * The wait before unready Pods are first read. Most Pods are ready within this time, and cost no request. A Secret that a
@@ -19,49 +19,49 @@ const firstReadMs = 15_000;
 /** The aim for the time from a Pod's trouble to its message. */
 const causeKnownMs = 30_000;
 /** The most unready workloads that are examined for one bundle on one target. */
-const troublesMax = 4;
+const workloadsMax = 4;
 
 /** The clusters on which the same workload of a bundle is not ready. */
 export interface UnreadyWorkload {
   readonly bundle: TargetBundle;
-  readonly clusters: readonly JudgedDeployment[];
+  readonly clusters: readonly EvaluatedDeployment[];
   readonly cause: PodCause | undefined;
   readonly url: string | undefined;
 }
 
 /** A bundle's unready workloads, with the causes read so far. `own` are the bundle's BundleDeployments on the target. */
-export function unreadyWorkloadsOf(
-  { bundle, own, rollout }: { bundle: TargetBundle; own: readonly JudgedDeployment[]; rollout: Rollout },
-  sampling: Sampling,
+export function listUnreadyWorkloads(
+  { bundle, own, rollout }: { bundle: TargetBundle; own: readonly EvaluatedDeployment[]; rollout: Rollout },
+  context: SamplingContext,
 ): readonly UnreadyWorkload[] {
-  const unready = own.filter((it) => isUnready(it) && isAllowed(it, sampling)).sort(byCluster);
+  const unready = own.filter((it) => isUnready(it) && isInAllowedWorkspace(it, context)).sort(compareByCluster);
   // The key has only the workload's name from Fleet's message. The rest of the message changes at the deadline, just when the
   // failure needs its cause.
-  const alike = Map.groupBy(unready, ({ deployment }) => `${workloadNamedBy(deployment)?.name} ${deployment.variant}`);
-  return [...alike].slice(0, troublesMax).map(([name, clusters]) => {
-    const { alarm } = sampling;
-    const sinceMs = clusters.reduce((ms, it) => Math.min(ms, brokenMsOf(it)), Infinity);
+  const byWorkload = Map.groupBy(unready, ({ deployment }) => `${findReportedWorkload(deployment)?.name} ${deployment.variant}`);
+  return [...byWorkload].slice(0, workloadsMax).map(([name, clusters]) => {
+    const { timer } = context;
+    const sinceMs = clusters.reduce((ms, it) => Math.min(ms, getBrokenMs(it)), Infinity);
     // In a rollout from cluster to cluster, the Pods that have waited longest are the least likely to be just starting.
-    const lateness = (it: JudgedDeployment) => Math.floor((brokenMsOf(it) - sinceMs) / causeKnownMs);
+    const lateness = (it: EvaluatedDeployment) => Math.floor((getBrokenMs(it) - sinceMs) / causeKnownMs);
     const candidates = () => clusters.toSorted((one, other) => lateness(one) - lateness(other));
     // A crash loop begins with dips of a few seconds, so content that has run is read at once.
-    const canAnswer = (it: JudgedDeployment) => it.assignment.hasRun || alarm.passed(brokenMsOf(it) + firstReadMs);
+    const canRead = (it: EvaluatedDeployment) => it.assignment.hasRun || timer.hasPassed(getBrokenMs(it) + firstReadMs);
     const key = `${bundle.facts.name} ${bundle.facts.revision} ${name}`;
-    const found = sample({ purpose: "cause", key, candidates, canAnswer }, sampling);
+    const found = sampleWorkload({ purpose: "cause", key, candidates, canRead }, context);
     // A cause ends when its cluster has other work, or has been ready for longer than a crashing Pod is.
     const read = own.find(
-      (it) => isSameWork(it.deployment, found?.deployment) && !alarm.passed(it.assignment.health.okMs + firstReadMs),
+      (it) => isSameDeployment(it.deployment, found?.deployment) && !timer.hasPassed(it.assignment.health.okMs + firstReadMs),
     );
-    const { deployment } = (read ?? clusters[0]) as JudgedDeployment;
-    const named = workloadNamedBy(deployment);
+    const { deployment } = (read ?? clusters[0]) as EvaluatedDeployment;
+    const named = findReportedWorkload(deployment);
     // A Pod that may only be starting is named when a comment first says that the rollout is slow.
-    const slowMs = Math.min(sinceMs + slowStartMs, Math.max(rollout.startedMs + slowStartMs, sinceMs + causeAgeMs));
-    const isWorthSaying = ({ kind, workload, isCrashLoop }: PodCause) => {
-      if (kind !== "slow") return isCrashLoop === true || alarm.passed(sinceMs + firstReadMs);
-      return workload.name === named?.name && (bundle.phase === "failed" || alarm.passed(slowMs));
+    const slowMs = Math.min(sinceMs + slowStartMs, Math.max(rollout.startedMs + slowStartMs, sinceMs + waitCauseMinMs));
+    const shouldReport = ({ kind, workload, isCrashLoop }: PodCause) => {
+      if (kind !== "slow") return isCrashLoop === true || timer.hasPassed(sinceMs + firstReadMs);
+      return workload.name === named?.name && (bundle.phase === "failed" || timer.hasPassed(slowMs));
     };
-    const cause = read && found?.cause && isWorthSaying(found.cause) ? found.cause : undefined;
-    return { bundle, clusters, cause, url: pageOf(cause?.workload ?? named, deployment, sampling) };
+    const cause = read && found?.cause && shouldReport(found.cause) ? found.cause : undefined;
+    return { bundle, clusters, cause, url: getWorkloadUrl(cause?.workload ?? named, deployment, context) };
   });
 }
 
@@ -69,7 +69,7 @@ export function unreadyWorkloadsOf(
  * True if an online cluster has applied the bundle, and its Pods may not be ready. `AwaitingAgent` counts too, because an agent's
  * report does not change if one wrong image tag follows another.
  */
-function isUnready({ assignment, deployment, verdict }: JudgedDeployment): boolean {
+function isUnready({ assignment, deployment, verdict }: EvaluatedDeployment): boolean {
   return (
     isAboutPods(assignment.health) && deployment.appliedDeploymentId === deployment.deploymentId && verdict.status !== "offline"
   );
@@ -79,71 +79,79 @@ function isAboutPods({ code }: { readonly code: ReasonCode | null }): boolean {
   return code === "NotReady" || code === "AwaitingAgent";
 }
 
-function brokenMsOf({ assignment }: JudgedDeployment): number {
+function getBrokenMs({ assignment }: EvaluatedDeployment): number {
   return assignment.health.brokenMs;
 }
 
-function pageOf(
+function getWorkloadUrl(
   workload: Workload | undefined,
-  place: BundleDeploymentRecord,
-  { reads, view, inventory }: Sampling,
+  deployment: BundleDeploymentRecord,
+  { reads, view, inventory }: SamplingContext,
 ): string | undefined {
-  const [{ rancherUrl }, cluster] = [reads.access, view.clusterOf(place)];
-  const id = rancherUrl === "" || cluster === null ? "" : rancherIdOf(cluster, inventory.clusters());
-  return workload === undefined || id === "" ? undefined : rancherPageOf(workload, rancherUrl, id);
+  const [{ rancherUrl }, cluster] = [reads.access, view.getCluster(deployment)];
+  const id = rancherUrl === "" || cluster === null ? "" : getRancherId(cluster, inventory.clusters());
+  return workload === undefined || id === "" ? undefined : buildRancherPageUrl(workload, rancherUrl, id);
 }
 
 /** Puts the Pods' causes in the place of Fleet's messages. The phase, the counts and the blame stay as they are. */
-export function withCauses(rollout: Rollout, troubles: readonly UnreadyWorkload[], { reads, alarm }: Sampling): Rollout {
-  if (troubles.length === 0) return rollout;
-  const troubleAt = (place: Pick<Reason, "bundle" | "cluster"> | undefined) =>
-    troubles.find((it) => it.bundle.facts.name === place?.bundle && it.clusters.some(({ cluster }) => cluster === place.cluster));
-  const news = troubles.flatMap((trouble) => newsIn(trouble, rollout));
-  const waitingFor = withFirst(news[0]?.reason, rollout.waitingFor).map((it): Reason => {
-    const cause = isAboutPods(it) ? troubleAt(it)?.cause : undefined;
+export function applyPodCauses(
+  rollout: Rollout,
+  workloads: readonly UnreadyWorkload[],
+  { reads, timer }: SamplingContext,
+): Rollout {
+  if (workloads.length === 0) return rollout;
+  const findWorkload = (location: Pick<Reason, "bundle" | "cluster"> | undefined) =>
+    workloads.find(
+      (it) => it.bundle.facts.name === location?.bundle && it.clusters.some(({ cluster }) => cluster === location.cluster),
+    );
+  const newCauses = workloads.flatMap((unready) => listNewCauses(unready, rollout));
+  const waitingFor = moveToFront(newCauses[0]?.reason, rollout.waitingFor).map((it): Reason => {
+    const cause = isAboutPods(it) ? findWorkload(it)?.cause : undefined;
     return cause === undefined ? it : { ...it, code: "NotReady", message: cause.text };
   });
-  const clusters = rollout.failure?.clusters.map((it) => ({ ...it, message: troubleAt(it)?.cause?.text ?? it.message })) ?? [];
+  const clusters = rollout.failure?.clusters.map((it) => ({ ...it, message: findWorkload(it)?.cause?.text ?? it.message })) ?? [];
   const failure = rollout.failure && { ...rollout.failure, clusters, message: clusters[0]?.message || rollout.failure.message };
-  const { url } = troubleAt(failure === null ? waitingFor.find((it) => it.cluster !== "") : clusters[0]) ?? {};
-  const ids = news.map((it) => it.id).sort();
-  const mayComeYet = reads.access.covers !== undefined && troubles.some((it) => it.cause === undefined);
+  const { url } = findWorkload(failure === null ? waitingFor.find((it) => it.cluster !== "") : clusters[0]) ?? {};
+  const ids = newCauses.map((it) => it.id).sort();
+  const mayGetCause = reads.access.covers !== undefined && workloads.some((it) => it.cause === undefined);
   return {
     ...rollout,
     waitingFor,
     failure,
     ...(url !== undefined && { workloadUrl: url }),
-    ...(ids.length > 0 && { causeId: shortHash(ids.join()) }),
-    ...(mayComeYet && !alarm.passed(reads.startedMs + causeKnownMs) && { awaitsCause: true }),
+    ...(ids.length > 0 && { causeId: toShortHash(ids.join()) }),
+    ...(mayGetCause && !timer.hasPassed(reads.startedMs + causeKnownMs) && { awaitsCause: true }),
   };
 }
 
-function newsIn(trouble: UnreadyWorkload, rollout: Rollout): readonly { id: string; reason: Reason }[] {
-  const { clusters, cause } = trouble;
+function listNewCauses(unready: UnreadyWorkload, rollout: Rollout): readonly { id: string; reason: Reason }[] {
+  const { clusters, cause } = unready;
   if (cause === undefined || cause.kind === "slow") return [];
-  const reason = clusters.find((it) => isNew(it, trouble, rollout) && it.reason !== null && isAboutPods(it.reason))?.reason;
+  const reason = clusters.find(
+    (it) => isNewProblem(it, unready, rollout) && it.reason !== null && isAboutPods(it.reason),
+  )?.reason;
   return reason ? [{ id: `${reason.bundle} ${cause.workload.name} ${cause.kind}`, reason }] : [];
 }
 
 /** True if the trouble is blamed on this commit, or began so shortly before the commit that its cause may be unreported. */
-function isNew({ standingSinceMs }: JudgedDeployment, { bundle }: UnreadyWorkload, { startedMs }: Rollout): boolean {
-  return standingSinceMs === Infinity || (bundle.isKnown && standingSinceMs > startedMs - causeKnownMs);
+function isNewProblem({ preexistingSinceMs }: EvaluatedDeployment, { bundle }: UnreadyWorkload, { startedMs }: Rollout): boolean {
+  return preexistingSinceMs === Infinity || (bundle.isKnown && preexistingSinceMs > startedMs - causeKnownMs);
 }
 
 /** The trouble that a bundle's Pods show; undefined if they may only be starting. A new fault goes before an old one. */
-export function podTroubleOf(troubles: readonly UnreadyWorkload[], rollout: Rollout): BundleTrouble | undefined {
-  const found = troubles.flatMap((trouble): readonly BundleTrouble[] => {
-    const { clusters, cause } = trouble;
-    const place = clusters.find((it) => isNew(it, trouble, rollout)) ?? clusters[0];
-    if (place === undefined || cause === undefined || cause.kind === "slow") return [];
-    const pods = { fault: cause.kind, text: cause.text, isCrashLoop: cause.isCrashLoop === true };
-    return [{ cluster: clusterKeyOf(place.deployment), isStanding: !isNew(place, trouble, rollout), pods }];
+export function findPodProblem(workloads: readonly UnreadyWorkload[], rollout: Rollout): BundleProblem | undefined {
+  const found = workloads.flatMap((unready): readonly BundleProblem[] => {
+    const { clusters, cause } = unready;
+    const evaluated = clusters.find((it) => isNewProblem(it, unready, rollout)) ?? clusters[0];
+    if (evaluated === undefined || cause === undefined || cause.kind === "slow") return [];
+    const pods = { failureKind: cause.kind, text: cause.text, isCrashLoop: cause.isCrashLoop === true };
+    return [{ cluster: getClusterKey(evaluated.deployment), isPreexisting: !isNewProblem(evaluated, unready, rollout), pods }];
   });
-  return found.find((it) => !it.isStanding) ?? found[0];
+  return found.find((it) => !it.isPreexisting) ?? found[0];
 }
 
 /** Moves the reason `first` to the front, because a message has only the first reasons. Only Fleet's errors stay before it. */
-function withFirst(first: Reason | undefined, reasons: readonly Reason[]): readonly Reason[] {
+function moveToFront(first: Reason | undefined, reasons: readonly Reason[]): readonly Reason[] {
   if (first === undefined) return reasons;
   const others = reasons.filter((it) => it.bundle !== first.bundle || it.cluster !== first.cluster);
   const index = others.findIndex((it) => reasonCodes[it.code].rank >= reasonCodes.NotReady.rank);

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { everyCluster } from "../../../test/support/workloads/downstream.ts";
 import { type GitRepoView, Inventory } from "../fleet/inventory.ts";
-import { Alarm } from "../verdict/alarm.ts";
-import type { JudgedDeployment } from "../verdict/clusters/judged.ts";
+import { WakeTimer } from "../verdict/wake-timer.ts";
+import type { EvaluatedDeployment } from "../verdict/clusters/evaluate-deployment.ts";
 import type { TargetBundle } from "../verdict/rollout.ts";
-import { runningImagesOf } from "./images.ts";
+import { sampleRunningImages } from "./images.ts";
 import { WorkloadReads } from "./workload-reads.ts";
 
 /** Reads a bundle whose every cluster has a deployment id of its own, as with a template in fleet.yaml. */
@@ -12,18 +12,21 @@ function readAll(count: number, tagOn: (cluster: string) => string, clusterNames
   const reads = new WorkloadReads(everyCluster);
   const own = Array.from({ length: count }, (_, index) => {
     const deployment = { uid: `u${index}`, clusterNamespace, clusterName: `c${index}`, stagedDeploymentId: `id${index}` };
-    return { cluster: `c${index}`, deployment, verdict: { status: "ready" } } as JudgedDeployment;
+    return { cluster: `c${index}`, deployment, verdict: { status: "ready" } } as EvaluatedDeployment;
   });
-  const view = { gitRepo: { uid: "shop" }, clusterOf: () => ({ labels: {} }) } as unknown as GitRepoView;
+  const view = { gitRepo: { uid: "shop" }, getCluster: () => ({ labels: {} }) } as unknown as GitRepoView;
   const bundle = { facts: {}, record: {}, isKnown: true } as TargetBundle;
   const pass = () =>
-    runningImagesOf({ bundle, own, stored: [] }, { reads, view, inventory: new Inventory(), targetKey: "", alarm: new Alarm(0) });
+    sampleRunningImages(
+      { bundle, own, stored: [] },
+      { reads, view, inventory: new Inventory(), targetKey: "", timer: new WakeTimer(0) },
+    );
   pass();
   const batches: number[] = [];
   for (let due = reads.takeDue(); due.length > 0; due = reads.takeDue()) {
     batches.push(due.length);
     for (const read of due)
-      reads.answer(read, { images: [{ kind: "image", name: "shop", version: tagOn(read.deployment.clusterName) }] }, 0);
+      reads.handleResult(read, { images: [{ kind: "image", name: "shop", version: tagOn(read.deployment.clusterName) }] }, 0);
   }
   return { batches, tags: [...new Set(pass()?.map((it) => it.images[0]?.version))] };
 }

@@ -1,8 +1,8 @@
 import { isSameValue } from "../fleet/same-record.ts";
-import { shortHash } from "../fleet/short-hash.ts";
-import type { JudgedDeployment } from "../verdict/clusters/judged.ts";
+import { toShortHash } from "../fleet/short-hash.ts";
+import type { EvaluatedDeployment } from "../verdict/clusters/evaluate-deployment.ts";
 import type { BundleFacts, RunningImages, TargetBundle } from "../verdict/rollout.ts";
-import { type Sampling, byCluster, sample } from "./sample.ts";
+import { type SamplingContext, compareByCluster, sampleWorkload } from "./sample.ts";
 
 /**
  * The most deployment ids that are read for one bundle on one target. A template in fleet.yaml can give each of a thousand
@@ -10,29 +10,31 @@ import { type Sampling, byCluster, sample } from "./sample.ts";
  */
 const sampledIdsMax = 8;
 
-type Alike = readonly [JudgedDeployment, ...JudgedDeployment[]];
+type SameIdDeployments = readonly [EvaluatedDeployment, ...EvaluatedDeployment[]];
 
 /**
  * The value of `BundleFacts.running`; undefined until every sampled cluster is read. A cluster is read as soon as it is ready, so
  * that the answer comes within the settle time. `stored` has what the target's streams keep of this bundle, also over a restart.
  */
-export function runningImagesOf(
-  { bundle, own, stored }: { bundle: TargetBundle; own: readonly JudgedDeployment[]; stored: readonly BundleFacts[] },
-  sampling: Sampling,
+export function sampleRunningImages(
+  { bundle, own, stored }: { bundle: TargetBundle; own: readonly EvaluatedDeployment[]; stored: readonly BundleFacts[] },
+  context: SamplingContext,
 ): BundleFacts["running"] {
   const { facts, record, isKnown } = bundle;
   const same = stored.find((it) => (isKnown ? it.digest === facts.digest : it.revision === facts.revision));
   if (same !== undefined) return same.running;
   if (!isKnown || record.isConfiguration === true || own.length === 0 || own.some((it) => it.deployment.hasSecretValues))
     return undefined;
-  const byId = [...Map.groupBy(own.toSorted(byCluster), (it) => it.deployment.stagedDeploymentId).values()] as unknown as Alike[];
+  const byId = [
+    ...Map.groupBy(own.toSorted(compareByCluster), (it) => it.deployment.stagedDeploymentId).values(),
+  ] as unknown as SameIdDeployments[];
   const byVariant = [...Map.groupBy(byId, ([it]) => it.deployment.variant).values()];
   if (byVariant.length > sampledIdsMax) return undefined;
   const chosen = [...byVariant.flatMap((it) => it.slice(0, 1)), ...byVariant.flatMap((it) => it.slice(1))].slice(
     0,
     sampledIdsMax,
   );
-  const read = chosen.flatMap((it) => readOn(it, sampling) ?? []);
+  const read = chosen.flatMap((it) => sampleImages(it, context) ?? []);
   // If the ids that were read have different images, nothing is known about the ids that were not read.
   const agree = read.every((one) =>
     read.every((other) => one.variant !== other.variant || isSameValue(one.images, other.images)),
@@ -40,10 +42,10 @@ export function runningImagesOf(
   return read.length === chosen.length && (chosen.length === byId.length || agree) ? read : undefined;
 }
 
-function readOn(clusters: Alike, sampling: Sampling): RunningImages | undefined {
+function sampleImages(clusters: SameIdDeployments, context: SamplingContext): RunningImages | undefined {
   const { bundleName, stagedDeploymentId, variant = "" } = clusters[0].deployment;
-  const id = shortHash(stagedDeploymentId);
-  const canAnswer = (it: JudgedDeployment) => it.verdict.status === "ready";
-  const found = sample({ purpose: "images", key: `${bundleName} ${id}`, candidates: () => clusters, canAnswer }, sampling);
+  const id = toShortHash(stagedDeploymentId);
+  const canRead = (it: EvaluatedDeployment) => it.verdict.status === "ready";
+  const found = sampleWorkload({ purpose: "images", key: `${bundleName} ${id}`, candidates: () => clusters, canRead }, context);
   return found?.images && { cluster: clusters[0].cluster, variant, id, images: found.images };
 }

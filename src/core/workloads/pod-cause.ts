@@ -1,84 +1,87 @@
-import { sourceOf } from "../fleet/errors/error-source.ts";
-import { withheldMark } from "../fleet/errors/known-forms.ts";
-import { type ErrorText, readResourceError, safeText } from "../fleet/errors/read-error.ts";
-import { nameOf, objectOf, textOf } from "../fleet/raw-value.ts";
+import { newErrorSource } from "../fleet/errors/error-source.ts";
+import { withheldPlaceholder } from "../fleet/errors/safe-patterns.ts";
+import { type ErrorText, readResourceError, sanitizeError } from "../fleet/errors/read-error.ts";
+import { toName, toObject, sanitizeText } from "../fleet/raw-value.ts";
 import { limits } from "../limits.ts";
-import { addsDetail, writePodCause } from "../released/pod-cause.ts";
-import { conditionOf, containerFindings } from "./container-cause.ts";
-import { type Finding, type Phrasing, causeKinds, quoteMax, rawMessage } from "./finding.ts";
-import { schedulingFinding } from "./scheduling-cause.ts";
-import { type Workload, fieldOf, objectsAt, workloadKinds } from "./workload.ts";
+import { isMoreDetailedCause, serializePodCause } from "../released/pod-cause.ts";
+import { getPodCondition, diagnoseContainers } from "./container-cause.ts";
+import { type PodFinding, type FindingFormatter, podCauseKinds, quoteMax, readRawMessage } from "./finding.ts";
+import { diagnoseScheduling } from "./scheduling-cause.ts";
+import { type Workload, getField, getObjectsAt, workloadKinds } from "./workload.ts";
 
 /** Why a workload's Pods are not ready. */
 export interface PodCause {
   readonly workload: Workload;
-  readonly kind: Finding["kind"];
+  readonly kind: PodFinding["kind"];
   readonly isCrashLoop?: true;
   /** `web crashes: exit code 1, 4 restarts (seen on berlin)`. */
   readonly text: ErrorText;
 }
 
 /** The most informative cause among the Pods of the workload's newest revision. */
-export function podCauseOf(
+export function findPodCause(
   workload: Workload,
   pods: readonly unknown[],
   { cluster, hasSecretValues }: { readonly cluster: string; readonly hasSecretValues: boolean },
 ): PodCause | undefined {
-  const quote = (value: unknown) => (hasSecretValues ? withheldMark : textOf(safeText(value, false), quoteMax));
+  const quote = (value: unknown) => (hasSecretValues ? withheldPlaceholder : sanitizeText(sanitizeError(value, false), quoteMax));
   // A failed Pod matters only for a Job or a bare Pod. Other workloads replace an evicted Pod, and the failed Pod stays listed.
   const ended = workload.kind === "Job" || workload.kind === "Pod" ? ["Succeeded"] : ["Succeeded", "Failed"];
   const live = pods.filter(
-    (it) => !fieldOf(it, "metadata.deletionTimestamp") && !ended.includes(nameOf(fieldOf(it, "status.phase"))),
+    (it) => !getField(it, "metadata.deletionTimestamp") && !ended.includes(toName(getField(it, "status.phase"))),
   );
-  const all = live.flatMap((it) => findingsOf(it, { subject: workload.name, quote }));
-  const first = mostTelling(all);
+  const all = live.flatMap((it) => diagnosePod(it, { subject: workload.name, quote }));
+  const first = selectBestFinding(all);
   if (first === undefined) return undefined;
   // One Pod may only back off from a pull, while another says why.
   const found = all.find((it) => it.text.startsWith(`${first.text}: `)) ?? first;
-  const source = sourceOf(workloadKinds[workload.kind].plural, { metadata: workload }, hasSecretValues);
-  const text = readResourceError({ kind: workload.kind, about: writePodCause({ cause: found.text, seenOn: cluster }) }, source);
+  const source = newErrorSource(workloadKinds[workload.kind].plural, { metadata: workload }, hasSecretValues);
+  const text = readResourceError(
+    { kind: workload.kind, about: serializePodCause({ cause: found.text, seenOn: cluster }) },
+    source,
+  );
   return { workload, kind: found.kind, text, ...(found.isCrashLoop && { isCrashLoop: true }) };
 }
 
-export function mostTelling<Found extends Finding>(all: readonly Found[]): Found | undefined {
-  const rankOf = ({ kind, isCrashLoop }: Found) => 2 * causeKinds.indexOf(kind) + (isCrashLoop === true ? 0 : 1);
-  return all.toSorted((one, other) => rankOf(one) - rankOf(other))[0];
+export function selectBestFinding<Found extends PodFinding>(all: readonly Found[]): Found | undefined {
+  const getRank = ({ kind, isCrashLoop }: Found) => 2 * podCauseKinds.indexOf(kind) + (isCrashLoop === true ? 0 : 1);
+  return all.toSorted((one, other) => getRank(one) - getRank(other))[0];
 }
 
 /**
  * Keeps the former cause if it is the same cause with more detail. Between two tries, an older kubelet says only that it backs
  * off from pulling an image, and not why.
  */
-export function withFormerDetail(cause: PodCause, former: PodCause | undefined): PodCause {
-  return former !== undefined && addsDetail(former.text, cause.text) ? former : cause;
+export function keepDetailedCause(cause: PodCause, previous: PodCause | undefined): PodCause {
+  return previous !== undefined && isMoreDetailedCause(previous.text, cause.text) ? previous : cause;
 }
 
-function findingsOf(pod: unknown, phrasing: Phrasing): readonly Finding[] {
-  if (conditionOf(pod, "Ready")["status"] === "True") return [];
-  const [stopped, scheduled] = [stoppedBy(pod), conditionOf(pod, "PodScheduled")];
-  const slow = (words: string): Finding[] => [{ kind: "slow", text: `${phrasing.subject}: ${words}` }];
-  if (stopped !== undefined) return slow(stopped);
-  if (scheduled["reason"] === "SchedulingGated") return slow("waiting for its schedulingGates");
+function diagnosePod(pod: unknown, formatter: FindingFormatter): readonly PodFinding[] {
+  if (getPodCondition(pod, "Ready")["status"] === "True") return [];
+  const [stopped, scheduled] = [describeStop(pod), getPodCondition(pod, "PodScheduled")];
+  const newSlowFinding = (text: string): PodFinding[] => [{ kind: "slow", text: `${formatter.subject}: ${text}` }];
+  if (stopped !== undefined) return newSlowFinding(stopped);
+  if (scheduled["reason"] === "SchedulingGated") return newSlowFinding("waiting for its schedulingGates");
   if (scheduled["reason"] === "Unschedulable")
-    return fieldOf(pod, "status.nominatedNodeName")
-      ? slow("waiting for other Pods to be preempted")
-      : [schedulingFinding(rawMessage(scheduled["message"]), phrasing)];
-  const ofContainers = containerFindings(pod, phrasing);
-  return ofContainers.length === 0 && conditionOf(pod, "PodReadyToStartContainers")["status"] === "False"
-    ? unmounted(pod, phrasing)
-    : ofContainers;
+    return getField(pod, "status.nominatedNodeName")
+      ? newSlowFinding("waiting for other Pods to be preempted")
+      : [diagnoseScheduling(readRawMessage(scheduled["message"]), formatter)];
+  const containerFindings = diagnoseContainers(pod, formatter);
+  return containerFindings.length === 0 && getPodCondition(pod, "PodReadyToStartContainers")["status"] === "False"
+    ? diagnoseMounts(pod, formatter)
+    : containerFindings;
 }
 
 /**
  * Why the cluster has stopped the Pod; undefined if it has not. A Pod has `status.reason` if the kubelet has ended it. The exit
  * codes are then not the fault of its containers.
  */
-function stoppedBy(pod: unknown): string | undefined {
-  const reason = nameOf(fieldOf(pod, "status.reason"));
-  if (fieldOf(pod, "status.phase") !== "Failed") return undefined;
+function describeStop(pod: unknown): string | undefined {
+  const reason = toName(getField(pod, "status.reason"));
+  if (getField(pod, "status.phase") !== "Failed") return undefined;
   if (reason === "Evicted") return "its Pod was evicted";
   if (reason === "DeadlineExceeded") return "exceeded its activeDeadlineSeconds";
-  return reason !== "" || conditionOf(pod, "DisruptionTarget")["status"] === "True"
+  return reason !== "" || getPodCondition(pod, "DisruptionTarget")["status"] === "True"
     ? "its Pod was terminated by the cluster"
     : undefined;
 }
@@ -87,9 +90,9 @@ function stoppedBy(pod: unknown): string | undefined {
  * Lists the Secrets and ConfigMaps that a Pod must mount before it starts. Only an Event says which of them is missing, and
  * Events are not read.
  */
-function unmounted(pod: unknown, { subject, quote }: Phrasing): readonly Finding[] {
-  const needed = objectsAt(pod, "spec.volumes").flatMap(({ secret, configMap }) => {
-    const { secretName, name, optional } = objectOf(secret ?? configMap);
+function diagnoseMounts(pod: unknown, { subject, quote }: FindingFormatter): readonly PodFinding[] {
+  const needed = getObjectsAt(pod, "spec.volumes").flatMap(({ secret, configMap }) => {
+    const { secretName, name, optional } = toObject(secret ?? configMap);
     return (secretName ?? name) === undefined || optional === true
       ? []
       : `${secret ? "Secret" : "ConfigMap"} ${quote(secretName ?? name)}`;

@@ -1,6 +1,6 @@
-import { safeText } from "../fleet/errors/read-error.ts";
-import { shortImageName } from "../fleet/image-name.ts";
-import { type Finding, type Phrasing, type Wording, quoteMax } from "./finding.ts";
+import { sanitizeError } from "../fleet/errors/read-error.ts";
+import { getShortImageName } from "../fleet/image-name.ts";
+import { type PodFinding, type FindingFormatter, type MessagePattern, quoteMax } from "./finding.ts";
 
 /** Each reason for which the kubelet lets a container wait for its image, and what the reason alone says. */
 const imageReasons = new Map([
@@ -14,15 +14,15 @@ const imageReasons = new Map([
 ]);
 
 /** Matches a registry's refusal of access. "failed to authorize" is left out: it precedes every error of a token request. */
-const refusal =
+const accessDenied =
   /access denied|\bunauthorized\b|\b403 Forbidden|(?:status(?: ?code)?(?: from registry)?|HTTP):? 40[13]\b|(?:^|[:\n] ?)denied\b|resource is denied|authorization failed|authentication required|no basic auth credentials|no pull access|invalid username/i;
-const absence =
+const notFound =
   /(?:: |NAME |image |manifest |repository |404 )not found|(?:manifest|name) unknown|was deleted or has expired|(?:status(?: ?code)?|HTTP):? 404\b/i;
 /** Errors that say "not found" although the image may exist: containerd's store lacks something, or the token URL is wrong. */
-const otherAbsence = /failed to (?:authorize|extract|prepare|unpack|get)|content digest|parent snapshot|\blease\b/;
+const unrelatedNotFound = /failed to (?:authorize|extract|prepare|unpack|get)|content digest|parent snapshot|\blease\b/;
 
 /** The first match wins. Errors from a later step of a pull come first, because they say more about the cause. */
-const pullErrors: readonly Wording[] = [
+const pullErrors: readonly MessagePattern[] = [
   [/no space left on device|disk quota exceeded|not enough space on the disk/i, "the node's disk is full"],
   [/signature validation failed|SignatureValidationFailed|Source image rejected/, "its signature is not accepted"],
   [
@@ -33,7 +33,7 @@ const pullErrors: readonly Wording[] = [
   [/schema ?1\b|manifest version 2, schema 1|no longer supported since containerd/i, "its format is too old"],
   [/short[- ]name/, "its name must include a registry"],
   [/could not fetch content descriptor .{0,200}not found|blob unknown|unknown blob/, "a layer is missing from the registry"],
-  [new RegExp(`^(?![^]*(?:${refusal.source}|${otherAbsence.source}))[^]*(?:${absence.source})`, "i"), "not found"],
+  [new RegExp(`^(?![^]*(?:${accessDenied.source}|${unrelatedNotFound.source}))[^]*(?:${notFound.source})`, "i"), "not found"],
   [/412 Precondition Failed|due to configured policy/, "the registry's policy forbids it"],
   [/toomanyrequests|too many requests|quota (?:has been )?exceeded/i, "rate limit"],
   // The kubelet itself spaces the pulls of Pods that start together, and a later try passes.
@@ -51,39 +51,41 @@ const pullErrors: readonly Wording[] = [
  * Matches the gap between two errors, by the words that begin a runtime's error. The kubelet tries each credential that fits, and
  * lists the errors as `[one, other]`.
  */
-const nextTry =
+const attemptSeparator =
   /, (?=rpc error: |failed to (?:pull|resolve) |Error response from daemon|unable to pull |(?:Error )?(?:initializing source|reading manifest)|copying system image|context (?:canceled|deadline))/;
 
 /** Why an image cannot be pulled; undefined if the container waits for something else. */
-export function pullFinding(
+export function diagnosePull(
   { image, reason, message }: { readonly image: string; readonly reason: string; readonly message: string },
-  { subject, quote }: Phrasing,
-): Finding | undefined {
-  const ofReason = imageReasons.get(reason);
-  if (ofReason === undefined) return undefined;
-  const [, why = ofReason, kind = "image"] = mostTellingError(withoutNames(message, image)) ?? [];
-  const whole = safeText(image, false);
-  const shown = quote(whole.length > quoteMax ? shortImageName(whole) : whole);
+  { subject, quote }: FindingFormatter,
+): PodFinding | undefined {
+  const reasonText = imageReasons.get(reason);
+  if (reasonText === undefined) return undefined;
+  const [, why = reasonText, kind = "image"] = selectPullError(maskNames(message, image)) ?? [];
+  const whole = sanitizeError(image, false);
+  const shown = quote(whole.length > quoteMax ? getShortImageName(whole) : whole);
   return { kind, text: `${subject}: image ${shown} cannot be pulled${why && `: ${why}`}` };
 }
 
-function mostTellingError(message: string): Wording | undefined {
-  const tries = message.split(nextTry).map(ownError);
-  const known = pullErrors.find(([pattern]) => tries.some((it) => pattern.test(it)));
+function selectPullError(message: string): MessagePattern | undefined {
+  const attempts = message.split(attemptSeparator).map(stripFallbackErrors);
+  const known = pullErrors.find(([pattern]) => attempts.some((it) => pattern.test(it)));
   // The refusal of one credential is not the cause if another credential got further, even with an unknown error.
-  return known ?? (tries.every((it) => refusal.test(it)) ? [refusal, "access denied, or no such repository"] : undefined);
+  return (
+    known ?? (attempts.every((it) => accessDenied.test(it)) ? [accessDenied, "access denied, or no such repository"] : undefined)
+  );
 }
 
 /**
  * Keeps only the registry's own answer. CRI-O also asks mirrors, which need not have the image, and tries the image as an
  * artifact.
  */
-function ownError(error: string): string {
+function stripFallbackErrors(error: string): string {
   return error.replace(/; artifact err: [^]*/, "").replace(/\(Mirrors also failed: [^]*\]\): /, "");
 }
 
 /** Replaces the names of images, tags, hosts and files by "NAME", because a name may contain words that the patterns match. */
-function withoutNames(message: string, image: string): string {
+function maskNames(message: string, image: string): string {
   const isName = (word: string) => word === image || (/\w(?:[./]|:\/\/)\w/.test(word) && word !== "i/o");
   return message
     .replaceAll(/"[^"\n]{0,2000}"/g, "NAME")

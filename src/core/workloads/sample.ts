@@ -1,61 +1,67 @@
 import type { GitRepoView, Inventory } from "../fleet/inventory.ts";
-import type { Alarm } from "../verdict/alarm.ts";
-import type { JudgedDeployment } from "../verdict/clusters/judged.ts";
-import { rancherIdOf } from "./access.ts";
-import { type Question, type WorkloadRead, type WorkloadReads, triedClustersMax } from "./workload-reads.ts";
+import type { WakeTimer } from "../verdict/wake-timer.ts";
+import type { EvaluatedDeployment } from "../verdict/clusters/evaluate-deployment.ts";
+import { getRancherId } from "./access.ts";
+import { type WorkloadQuery, type WorkloadRead, type WorkloadReads, triedClustersMax } from "./workload-reads.ts";
 
 /** One pass over one target of a GitRepo. */
-export interface Sampling {
+export interface SamplingContext {
   readonly reads: WorkloadReads;
   readonly view: GitRepoView;
   readonly inventory: Pick<Inventory, "clusters">;
   /** Tells the GitRepo's targets apart. A target never shows what was read on a cluster of another target. */
   readonly targetKey: string;
-  readonly alarm: Alarm;
+  readonly timer: WakeTimer;
 }
 
-interface Alike extends Pick<WorkloadRead, "purpose" | "key"> {
+interface SampleRequest extends Pick<WorkloadRead, "purpose" | "key"> {
   /** The clusters that could be read, the best first. The list is made only when a read is due. */
-  readonly candidates: () => readonly JudgedDeployment[];
+  readonly candidates: () => readonly EvaluatedDeployment[];
   /** False while it is too early to read that cluster. */
-  readonly canAnswer: (candidate: JudgedDeployment) => boolean;
+  readonly canRead: (candidate: EvaluatedDeployment) => boolean;
 }
 
 /** The last answer from one of several clusters that run the same thing. Requests a new read if one is due. */
-export function sample({ purpose, key: ownKey, candidates, canAnswer }: Alike, sampling: Sampling): Question["found"] {
-  const { reads, view, inventory, targetKey, alarm } = sampling;
+export function sampleWorkload(
+  { purpose, key: ownKey, candidates, canRead }: SampleRequest,
+  context: SamplingContext,
+): WorkloadQuery["found"] {
+  const { reads, view, inventory, targetKey, timer } = context;
   if (reads.access.covers === undefined) return undefined;
   const [gitRepoUid, key] = [view.gitRepo.uid, `${targetKey} ${purpose} ${ownKey}`];
-  const question = reads.question(gitRepoUid, key, alarm.now);
-  if (!alarm.passed(question.dueMs)) return question.found;
-  const allowed = candidates().filter((it) => isAllowed(it, sampling));
-  const all = coveredOrAll(allowed, sampling).filter(canAnswer);
+  const query = reads.getOrCreateQuery(gitRepoUid, key, timer.now);
+  if (!timer.hasPassed(query.dueMs)) return query.found;
+  const allowed = candidates().filter((it) => isInAllowedWorkspace(it, context));
+  const all = filterCoveredOrAll(allowed, context).filter(canRead);
   // The cluster that has answered is asked again, or each read would change the text.
-  const same = question.misses === 0 ? all.find((it) => it.deployment.uid === question.found?.deployment.uid) : undefined;
-  const { deployment } = same ?? all[question.misses % Math.min(all.length, triedClustersMax)] ?? {};
-  const cluster = deployment && view.clusterOf(deployment);
+  const same = query.misses === 0 ? all.find((it) => it.deployment.uid === query.found?.deployment.uid) : undefined;
+  const { deployment } = same ?? all[query.misses % Math.min(all.length, triedClustersMax)] ?? {};
+  const cluster = deployment && view.getCluster(deployment);
   if (cluster)
-    reads.request(question, {
+    reads.request(query, {
       purpose,
       gitRepoUid,
       key,
       deployment,
       cluster,
-      rancherId: rancherIdOf(cluster, inventory.clusters()),
+      rancherId: getRancherId(cluster, inventory.clusters()),
     });
-  return question.found;
+  return query.found;
 }
 
-export function isAllowed({ deployment }: JudgedDeployment, { reads }: Sampling): boolean {
+export function isInAllowedWorkspace({ deployment }: EvaluatedDeployment, { reads }: SamplingContext): boolean {
   return reads.access.workspaces.includes(deployment.clusterNamespace);
 }
 
 /** The clusters that the credentials cover. If they cover none, all are returned, so that a failed read shows the problem. */
-function coveredOrAll(all: readonly JudgedDeployment[], { reads, view }: Sampling): readonly JudgedDeployment[] {
-  const covered = all.filter(({ deployment }) => [view.clusterOf(deployment)].some((it) => it && reads.access.covers?.(it)));
+function filterCoveredOrAll(
+  all: readonly EvaluatedDeployment[],
+  { reads, view }: SamplingContext,
+): readonly EvaluatedDeployment[] {
+  const covered = all.filter(({ deployment }) => [view.getCluster(deployment)].some((it) => it && reads.access.covers?.(it)));
   return covered.length > 0 ? covered : all;
 }
 
-export function byCluster(one: JudgedDeployment, other: JudgedDeployment): number {
+export function compareByCluster(one: EvaluatedDeployment, other: EvaluatedDeployment): number {
   return one.cluster < other.cluster ? -1 : 1;
 }

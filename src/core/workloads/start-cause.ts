@@ -1,9 +1,9 @@
 import type { RawObject } from "../fleet/raw-value.ts";
-import type { Finding, Phrasing, Wording } from "./finding.ts";
-import { fieldOf } from "./workload.ts";
+import type { PodFinding, FindingFormatter, MessagePattern } from "./finding.ts";
+import { getField } from "./workload.ts";
 
 /** The runtimes differ in the step at which the same fault shows, so one list serves for creating and for starting. */
-const startErrors: readonly Wording[] = [
+const startErrors: readonly MessagePattern[] = [
   [/^container(?: has runAsNonRoot|'s runAsUser breaks non-root policy)/, "runAsNonRoot forbids the image's user"],
   // This row is early because the message quotes the command, which may contain words that the patterns below match.
   [/\bexec: \\*"|executable file|open executable|exec format error|no command specified/i, "its command cannot be started"],
@@ -22,26 +22,26 @@ const startErrors: readonly Wording[] = [
 ];
 
 /** Why a container could not be created or started. The message may quote its command or its environment, so it is never shown. */
-export function startFinding(
+export function diagnoseStart(
   { spec, step, message }: { readonly spec: RawObject; readonly step: "created" | "started"; readonly message: string },
-  phrasing: Phrasing,
-): Finding {
-  const missing = missingReference(message, phrasing);
-  if (missing !== undefined) return { kind: "configuration", text: `${phrasing.subject}: ${missing}` };
-  const [, words = `its container cannot be ${step}`, kind = "configuration"] =
+  formatter: FindingFormatter,
+): PodFinding {
+  const missing = describeMissingReference(message, formatter);
+  if (missing !== undefined) return { kind: "configuration", text: `${formatter.subject}: ${missing}` };
+  const [, phrase = `its container cannot be ${step}`, kind = "configuration"] =
     startErrors.find(([pattern]) => pattern.test(message)) ?? [];
-  return kind === "memory" ? memoryFinding(words, spec, phrasing) : { kind, text: `${phrasing.subject}: ${words}` };
+  return kind === "memory" ? buildMemoryFinding(phrase, spec, formatter) : { kind, text: `${formatter.subject}: ${phrase}` };
 }
 
-export function memoryFinding(words: string, spec: RawObject, { subject, quote }: Phrasing): Finding {
-  const limit = fieldOf(spec, "resources.limits.memory");
-  return { kind: "memory", text: `${subject}: ${words}, ${limit === undefined ? "no limit" : `limit ${quote(limit)}`}` };
+export function buildMemoryFinding(phrase: string, spec: RawObject, { subject, quote }: FindingFormatter): PodFinding {
+  const limit = getField(spec, "resources.limits.memory");
+  return { kind: "memory", text: `${subject}: ${phrase}, ${limit === undefined ? "no limit" : `limit ${quote(limit)}`}` };
 }
 
 /** Names a missing Secret, ConfigMap or key. The kubelet's whole message must match, so that only a name or a key is quoted. */
-function missingReference(message: string, { quote }: Phrasing): string | undefined {
+function describeMissingReference(message: string, { quote }: FindingFormatter): string | undefined {
   const missing = /^(secret|configmap)s? "([-a-z0-9.]+)" not found$/.exec(message);
   if (missing !== null) return `${missing[1] === "secret" ? "Secret" : "ConfigMap"} ${quote(missing[2])} is missing`;
-  const lacking = /^[Cc]ouldn't find key ([-\w.]+) in (Secret|ConfigMap) [-a-z0-9]+\/([-a-z0-9.]+)$/.exec(message);
-  return lacking === null ? undefined : `${lacking[2]} ${quote(lacking[3])} has no key ${quote(lacking[1])}`;
+  const missingKey = /^[Cc]ouldn't find key ([-\w.]+) in (Secret|ConfigMap) [-a-z0-9]+\/([-a-z0-9.]+)$/.exec(message);
+  return missingKey === null ? undefined : `${missingKey[2]} ${quote(missingKey[3])} has no key ${quote(missingKey[1])}`;
 }

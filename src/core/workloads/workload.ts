@@ -1,7 +1,7 @@
-import { safeText } from "../fleet/errors/read-error.ts";
-import { type RawObject, isObjectName, listOf, nameOf, numberOf, objectOf } from "../fleet/raw-value.ts";
+import { sanitizeError } from "../fleet/errors/read-error.ts";
+import { type RawObject, isObjectName, toArray, toName, toNumber, toObject } from "../fleet/raw-value.ts";
 import type { BundleDeploymentRecord } from "../fleet/record.ts";
-import { type Version, imageParts, imageVersion } from "../fleet/version.ts";
+import { type Version, parseImageReference, toImageVersion } from "../fleet/version.ts";
 
 /** The kinds that run Pods. deploy/workload-reader.yaml allows reading these. */
 export const workloadKinds = {
@@ -21,50 +21,50 @@ export interface Workload {
 }
 
 /** The workloads in a BundleDeployment's `status.resources` or `status.nonReadyStatus`. */
-export function workloadsIn(resources: unknown): Workload[] {
-  return listOf(resources)
-    .map(objectOf)
+export function listWorkloads(resources: unknown): Workload[] {
+  return toArray(resources)
+    .map(toObject)
     .flatMap((it) => {
-      const workload = workloadOf([it["kind"], it["namespace"], it["name"]].map(nameOf));
-      const group = nameOf(it["apiVersion"]).replace(/\/?\w+$/, "");
+      const workload = toWorkload([it["kind"], it["namespace"], it["name"]].map(toName));
+      const group = toName(it["apiVersion"]).replace(/\/?\w+$/, "");
       return workload !== undefined && workloadKinds[workload.kind].group === group ? [workload] : [];
     });
 }
 
 /** The workload that Fleet's own message is about, as in `Deployment shop/web: Replicas: 0/1`. */
-export function workloadNamedBy({ resourceMessage }: BundleDeploymentRecord): Workload | undefined {
-  return workloadOf(/^(\w+) (\S+)\/(\S+): /.exec(resourceMessage)?.slice(1) ?? []);
+export function findReportedWorkload({ resourceMessage }: BundleDeploymentRecord): Workload | undefined {
+  return toWorkload(/^(\w+) (\S+)\/(\S+): /.exec(resourceMessage)?.slice(1) ?? []);
 }
 
-function workloadOf([kind = "", namespace = "", name = ""]: readonly string[]): Workload | undefined {
+function toWorkload([kind = "", namespace = "", name = ""]: readonly string[]): Workload | undefined {
   const isValid = Object.hasOwn(workloadKinds, kind) && isObjectName(namespace) && isObjectName(name);
   return isValid ? { kind: kind as Workload["kind"], namespace, name } : undefined;
 }
 
 /** The value at a path such as `spec.template.spec`; undefined if there is none. */
-export function fieldOf(object: unknown, path: string): unknown {
-  return path.split(".").reduce((value, name) => objectOf(value)[name], object);
+export function getField(object: unknown, path: string): unknown {
+  return path.split(".").reduce((value, name) => toObject(value)[name], object);
 }
 
-export function objectsAt(object: unknown, path: string): readonly RawObject[] {
-  return listOf(fieldOf(object, path)).map(objectOf);
+export function getObjectsAt(object: unknown, path: string): readonly RawObject[] {
+  return toArray(getField(object, path)).map(toObject);
 }
 
 /** The images in a workload's template. A sidecar that is injected into its Pods is not among them. */
-export function imagesOf(workload: unknown): readonly Version[] {
+export function listWorkloadImages(workload: unknown): readonly Version[] {
   return ["spec", "spec.template.spec", "spec.jobTemplate.spec.template.spec"]
-    .flatMap((it) => [...objectsAt(workload, `${it}.containers`), ...objectsAt(workload, `${it}.initContainers`)])
-    .flatMap((it) => imageVersion(imageParts(safeText(it["image"], false))) ?? []);
+    .flatMap((it) => [...getObjectsAt(workload, `${it}.containers`), ...getObjectsAt(workload, `${it}.initContainers`)])
+    .flatMap((it) => toImageVersion(parseImageReference(sanitizeError(it["image"], false))) ?? []);
 }
 
 /** False until the workload's controller has seen its spec. The status names the former revision until then. */
-export function isObserved(workload: unknown): boolean {
-  const observed = fieldOf(workload, "status.observedGeneration");
-  return observed === undefined || numberOf(observed) >= numberOf(fieldOf(workload, "metadata.generation"));
+export function isWorkloadObserved(workload: unknown): boolean {
+  const observed = getField(workload, "status.observedGeneration");
+  return observed === undefined || toNumber(observed) >= toNumber(getField(workload, "metadata.generation"));
 }
 
 /** True if some Pods are not from the current template. With `updateStrategy: OnDelete`, Fleet still calls the workload ready. */
 export function hasOldPods(workload: unknown): boolean {
-  const count = (name: string) => numberOf(fieldOf(workload, `status.${name}`));
+  const count = (name: string) => toNumber(getField(workload, `status.${name}`));
   return count("updatedReplicas") < count("replicas") || count("updatedNumberScheduled") < count("currentNumberScheduled");
 }

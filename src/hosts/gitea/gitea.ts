@@ -1,13 +1,13 @@
 import { limits } from "../../core/limits.ts";
 import type { HostComments } from "../../ports/git-host.ts";
-import { path } from "../shared/path.ts";
-import type { Dialect } from "../shared/rest-host.ts";
-import * as answers from "./answers.ts";
-import { gitOnGitea } from "./git.ts";
-import type { RepositoryApi } from "./repository-api.ts";
-import { giteaStatuses } from "./statuses.ts";
+import { encodePath } from "../shared/path.ts";
+import type { RestAdapter } from "../shared/rest-host.ts";
+import * as responses from "./responses.ts";
+import { createGiteaGit } from "./git.ts";
+import type { GiteaRepository } from "./repository-api.ts";
+import { createGiteaStatuses } from "./statuses.ts";
 
-export const gitea: Dialect = {
+export const giteaAdapter: RestAdapter = {
   name: "gitea",
   // An administrator can lower the size of a page, so a short page need not be the last.
   paging: {
@@ -15,20 +15,20 @@ export const gitea: Dialect = {
     hasNext: (headers, { onPage, seen }) => onPage > 0 && seen < Number(headers.get("x-total-count") ?? Infinity),
   },
   settleMs: limits.unknownOutcomeMs,
-  rights:
+  permissionsRemedy:
     "Grant the token the scopes write:repository, write:issue and read:user, and grant its user write access to the repository",
   async open(api, name) {
     // A renamed repository takes writes only under its new name.
-    const { full_name, default_branch } = await api.recall(rootOf(name), answers.repository);
-    const repository = { api, root: rootOf(full_name) };
+    const { full_name, default_branch } = await api.getCached(getRepositoryPath(name), responses.repository);
+    const repository = { api, root: getRepositoryPath(full_name) };
     return {
-      check: async () => void (await api.get(repository.root, answers.repository)),
-      git: gitOnGitea(repository, default_branch),
-      statuses: giteaStatuses(repository),
-      comments: giteaComments(repository),
+      check: async () => void (await api.get(repository.root, responses.repository)),
+      git: createGiteaGit(repository, default_branch),
+      statuses: createGiteaStatuses(repository),
+      comments: createGiteaComments(repository),
     };
   },
-  assume({ pathname }, posted) {
+  fakeResponse({ pathname }, posted) {
     const user = { id: 1, login: "signalman" };
     const [, name, rest] = /\/repos\/([^/]+\/[^/]+)(.*)$/.exec(pathname) ?? [];
     if (rest === undefined) return user;
@@ -39,18 +39,18 @@ export const gitea: Dialect = {
   },
 };
 
-function rootOf(name: string): string {
+function getRepositoryPath(name: string): string {
   const slash = name.lastIndexOf("/");
-  return path`/repos/${name.slice(0, slash)}/${name.slice(slash + 1)}`;
+  return encodePath`/repos/${name.slice(0, slash)}/${name.slice(slash + 1)}`;
 }
 
-function giteaComments({ api, root }: RepositoryApi): HostComments {
+function createGiteaComments({ api, root }: GiteaRepository): HostComments {
   return {
-    asText: (body) => body,
-    async *own(pullRequest) {
-      const { id } = await api.recall("/user", answers.user);
+    sanitizeBody: (body) => body,
+    async *listOwn(pullRequest) {
+      const { id } = await api.getCached("/user", responses.user);
       // This list has no pages.
-      const comments = await api.get(`${root}/issues/${pullRequest}/comments`, answers.comments);
+      const comments = await api.get(`${root}/issues/${pullRequest}/comments`, responses.comments);
       yield* comments.filter((it) => it.user?.id === id);
     },
     create: ({ pullRequest, body }) => api.write("POST", `${root}/issues/${pullRequest}/comments`, { body }),

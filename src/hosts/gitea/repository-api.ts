@@ -1,32 +1,36 @@
-import { isAnswer, nullIfMissing } from "../shared/answer-error.ts";
-import type { Commit } from "../shared/commit-by-commit.ts";
-import { path } from "../shared/path.ts";
+import { isResponseError, nullIfMissing } from "../shared/response-error.ts";
+import type { HostCommit } from "../shared/commit-by-commit.ts";
+import { encodePath } from "../shared/path.ts";
 import type { RestApi } from "../shared/rest-api.ts";
-import * as answers from "./answers.ts";
+import * as responses from "./responses.ts";
 
 /** One repository. `root`: "/repos/acme/shop". */
-export interface RepositoryApi {
+export interface GiteaRepository {
   readonly api: RestApi;
   readonly root: string;
 }
 
 /** Without these parameters, Gitea computes a diff and checks a signature for each commit. */
-export const plainCommits = { stat: "false", files: "false", verification: "false" };
+export const plainCommitsQuery = { stat: "false", files: "false", verification: "false" };
 
-export async function getCommit({ api, root }: RepositoryApi, sha: string): Promise<Commit> {
-  return await api.get(root + path`/git/commits/${sha}`, answers.commit, plainCommits);
+export async function fetchGiteaCommit({ api, root }: GiteaRepository, sha: string): Promise<HostCommit> {
+  return await api.get(root + encodePath`/git/commits/${sha}`, responses.commit, plainCommitsQuery);
 }
 
 /** Gitea answers an unknown commit with 404, or with a 500 without a text. This asks whether one of `shas` was the cause. */
-export async function explained(refusal: unknown, repository: RepositoryApi, ...shas: readonly string[]): Promise<unknown> {
-  if (!isAnswer(refusal, 500) && !isAnswer(refusal, 404)) return refusal;
+export async function refineGiteaError(
+  error: unknown,
+  repository: GiteaRepository,
+  ...shas: readonly string[]
+): Promise<unknown> {
+  if (!isResponseError(error, 500) && !isResponseError(error, 404)) return error;
   try {
-    const commits = await Promise.all(shas.map((it) => getCommit(repository, it).catch(nullIfMissing)));
-    if (!commits.includes(null)) return refusal;
-    await repository.api.get(repository.root, answers.repository);
-    return refusal.meant("unknownCommit");
+    const commits = await Promise.all(shas.map((it) => fetchGiteaCommit(repository, it).catch(nullIfMissing)));
+    if (!commits.includes(null)) return error;
+    await repository.api.get(repository.root, responses.repository);
+    return error.withMeaning("unknownCommit");
   } catch {
     // Only the first error tells whether a write may have arrived.
-    return refusal;
+    return error;
   }
 }

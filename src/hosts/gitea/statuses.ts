@@ -1,31 +1,31 @@
 import type { CreateStatusOption } from "gitea-js";
 import type { HostStatuses } from "../../ports/git-host.ts";
-import { type ListedStatus, listedStatuses } from "../shared/listed-statuses.ts";
-import { path } from "../shared/path.ts";
-import * as answers from "./answers.ts";
-import { explained, type RepositoryApi } from "./repository-api.ts";
+import { type ListedStatus, createStatusReaders } from "../shared/listed-statuses.ts";
+import { encodePath } from "../shared/path.ts";
+import * as responses from "./responses.ts";
+import { refineGiteaError, type GiteaRepository } from "./repository-api.ts";
 
 /** Gitea stores any word as a state. All others count as "error", so that none is taken for a success. */
 const states = ["pending", "success", "failure"] as const;
 
-export function giteaStatuses(repository: RepositoryApi): HostStatuses {
+export function createGiteaStatuses(repository: GiteaRepository): HostStatuses {
   const { api, root } = repository;
-  async function* listed(sha: string): AsyncIterable<ListedStatus> {
+  async function* listStatuses(sha: string): AsyncIterable<ListedStatus> {
     try {
       for await (const { id, context, status, description, target_url } of api.list(
-        root + path`/commits/${sha}/status`,
-        answers.statuses,
+        root + encodePath`/commits/${sha}/status`,
+        responses.statuses,
       ))
         yield {
           id,
           status: { context, state: states.find((it) => it === status) ?? "error", description, targetUrl: target_url },
         };
     } catch (error) {
-      throw await explained(error, repository, sha);
+      throw await refineGiteaError(error, repository, sha);
     }
   }
   return {
-    ...listedStatuses(listed),
+    ...createStatusReaders(listStatuses),
     async write(sha, { state, description, context, targetUrl }) {
       const body = {
         state,
@@ -34,9 +34,9 @@ export function giteaStatuses(repository: RepositoryApi): HostStatuses {
         ...(targetUrl !== "" && { target_url: targetUrl }),
       } satisfies CreateStatusOption;
       try {
-        return await api.write("POST", root + path`/statuses/${sha}`, body);
+        return await api.write("POST", root + encodePath`/statuses/${sha}`, body);
       } catch (error) {
-        throw await explained(error, repository, sha);
+        throw await refineGiteaError(error, repository, sha);
       }
     },
   };

@@ -10,10 +10,10 @@ import { createHttpClient, type HttpClient } from "../../http/client.ts";
 import { createLog } from "../../telemetry/log.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
 import { AccountClients } from "./account-clients.ts";
-import { hostOutcome } from "../../destinations/host-outcome.ts";
+import { toHostOutcome } from "../../destinations/host-outcome.ts";
 import { GitReader } from "../git-reader.ts";
 import { startGitHub } from "./start-github.ts";
-import { gitHubFailure } from "./failure.ts";
+import { classifyGitHubError } from "./failure.ts";
 import { onlyGitHub } from "../../../test/modules/github/host-of.ts";
 
 /** Signalman's own GitHub, and another one. */
@@ -44,7 +44,7 @@ const byApp = (apiUrl: string): HostAccount => ({
   credentials: { kind: "app", appId: reference("app", "appId"), privateKey: reference("app", "privateKey") },
 });
 
-async function accounts(guardedFetch = http.fetchTrusting): Promise<AccountClients> {
+async function accounts(guardedFetch = http.createGuardedFetch): Promise<AccountClients> {
   const { clients, connect } = await startGitHub({
     settings: sampleSettings({ gitHubApiUrl: own.url, gitHubToken: "ada-token" }),
     clock: systemClock,
@@ -54,17 +54,17 @@ async function accounts(guardedFetch = http.fetchTrusting): Promise<AccountClien
     onPushed: () => {},
     onInstalled: () => {},
   });
-  const secret = async (it: SecretReference) => {
+  const readSecret = async (it: SecretReference) => {
     const value = secrets.get(`${it.name}/${it.key}`);
     if (value === undefined) throw new SecretMissingError(it);
     return value;
   };
-  return new AccountClients({ own: clients, connect, secret });
+  return new AccountClients({ own: clients, connect, readSecret });
 }
 
 /** Writes a status with an account, and returns the login of its creator. */
 async function write(known: AccountClients, account: HostAccount | null, on: typeof repository | typeof onGhes): Promise<string> {
-  const clients = await known.of(account, signal);
+  const clients = await known.getClients(account, signal);
   const octokit = await clients.forRepository(on, signal);
   const { first } = on === onGhes ? ghes : own;
   const { data } = await octokit.rest.repos.createCommitStatus({ owner: "acme", repo: "shop", sha: first, state: "success" });
@@ -78,7 +78,7 @@ async function parkOf(known: AccountClients, account: HostAccount, on: typeof re
     () => null,
     (it: unknown) => it,
   );
-  return hostOutcome(gitHubFailure(error, 0), { isWrite: true });
+  return toHostOutcome(classifyGitHubError(error, 0), { isWrite: true });
 }
 
 test("without an account Signalman itself writes, on its own GitHub", async () => {
@@ -106,8 +106,8 @@ test("an account without apiUrl uses its token on Signalman's own GitHub", async
 
 test("a changed Secret is used from the next request on, and an unchanged Secret reuses its clients", async () => {
   const known = await accounts();
-  const first = await known.of(byToken(ghesUrl()), signal);
-  expect(await known.of(byToken(ghesUrl()), signal)).toBe(first);
+  const first = await known.getClients(byToken(ghesUrl()), signal);
+  expect(await known.getClients(byToken(ghesUrl()), signal)).toBe(first);
   ghes.world.addToken("eve-token", "eve");
   secrets.set("ghes/token", "eve-token");
   expect(await write(known, byToken(ghesUrl()), onGhes)).toBe("eve");
@@ -138,7 +138,7 @@ describe("an account's write is parked for", () => {
 
   test("an address that the egress guard refuses, and nothing is sent", async () => {
     const strict = createHttpClient({ egress: { strict: false, allow: [] } });
-    const outcome = await parkOf(await accounts(strict.fetchTrusting), byToken(ghesUrl()));
+    const outcome = await parkOf(await accounts(strict.createGuardedFetch), byToken(ghesUrl()));
     await strict.close();
     expect(outcome).toMatchObject({ kind: "park", code: "EgressRefused" });
     expect(ghes.world.requests).toEqual([]);
@@ -153,7 +153,7 @@ describe("an account's write is parked for", () => {
 describe("history is read with the accounts that report on the repository", () => {
   const host = async () => {
     const known = await accounts();
-    return new GitReader({ hostOf: onlyGitHub((account, abort) => known.of(account, abort)), clock: systemClock });
+    return new GitReader({ getHost: onlyGitHub((account, abort) => known.getClients(account, abort)), clock: systemClock });
   };
 
   test("an account can read from a GitHub other than Signalman's own", async () => {

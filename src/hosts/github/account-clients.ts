@@ -1,25 +1,25 @@
 import { hash } from "node:crypto";
-import { accountKey, type HostAccount } from "../../core/destination/account.ts";
-import { forgetOldest } from "../../core/git/forget-oldest.ts";
-import { type SecretSource, UsableSecrets } from "../../secrets/usable-secrets.ts";
+import { getAccountKey, type HostAccount } from "../../core/destination/account.ts";
+import { evictOldest } from "../../core/git/evict-oldest.ts";
+import { type SecretSource, ValidatingSecretReader } from "../../secrets/secret-reader.ts";
 import type { GitHubClients } from "./clients.ts";
-import { type ReadCredentials, readAccount } from "../shared/read-account.ts";
+import { type LoadedCredentials, readAccount } from "../shared/read-account.ts";
 
 /** Accounts of Notifications whose clients are cached. A dropped account connects again at its next use. */
 const gitHubAccountsMax = 100;
 
 /** The account to authenticate as, and the GitHub instance to connect to. */
-export interface Connection {
+export interface GitHubConnection {
   readonly apiUrl: string;
   readonly sshHost?: string | undefined;
   /** Trusted CA certificates (PEM); null for the system's. */
   readonly ca: string | null;
-  readonly credentials: ReadCredentials;
+  readonly credentials: LoadedCredentials;
   /** The account's name in metrics, next to the owner; "" for Signalman itself. */
   readonly name: string;
 }
 
-export type Connect = (connection: Connection) => Promise<GitHubClients>;
+export type GitHubConnector = (connection: GitHubConnection) => Promise<GitHubClients>;
 
 /**
  * Clients for Signalman itself and for the accounts that Notifications name. An account's Secret is read on every call. Its
@@ -28,33 +28,36 @@ export type Connect = (connection: Connection) => Promise<GitHubClients>;
  */
 export class AccountClients {
   readonly #own: GitHubClients;
-  readonly #connect: Connect;
+  readonly #connect: GitHubConnector;
   readonly #source: SecretSource;
-  readonly #known = new Map<string, { readonly content: string; readonly clients: Promise<GitHubClients> }>();
+  readonly #cache = new Map<string, { readonly secretsHash: string; readonly clients: Promise<GitHubClients> }>();
 
-  constructor({ own, connect, ...source }: { own: GitHubClients; connect: Connect } & SecretSource) {
+  constructor({ own, connect, ...source }: { own: GitHubClients; connect: GitHubConnector } & SecretSource) {
     this.#own = own;
     this.#connect = connect;
     this.#source = source;
   }
 
   /** null: Signalman itself. Throws SecretMissingError, UnusableSecretError, and what `secret` throws. */
-  async of(account: HostAccount | null, signal: AbortSignal): Promise<GitHubClients> {
+  async getClients(account: HostAccount | null, signal: AbortSignal): Promise<GitHubClients> {
     if (account === null) return this.#own;
-    const read = await readAccount(account, new UsableSecrets(this.#source, signal));
+    const secrets = await readAccount(account, new ValidatingSecretReader(this.#source, signal));
     // A tenant's override can give the platform's account another CA. Its clients must not replace those of the platform.
-    const key = JSON.stringify([accountKey(account), account.ca]);
-    const content = hash("sha256", JSON.stringify(read), "hex");
-    const known = this.#known.get(key);
-    const clients = known?.content === content ? known.clients : this.#connect(connectionOf(account, read));
-    this.#known.delete(key);
-    this.#known.set(key, { content, clients });
-    forgetOldest(this.#known, gitHubAccountsMax);
+    const key = JSON.stringify([getAccountKey(account), account.ca]);
+    const secretsHash = hash("sha256", JSON.stringify(secrets), "hex");
+    const cached = this.#cache.get(key);
+    const clients = cached?.secretsHash === secretsHash ? cached.clients : this.#connect(toConnection(account, secrets));
+    this.#cache.delete(key);
+    this.#cache.set(key, { secretsHash, clients });
+    evictOldest(this.#cache, gitHubAccountsMax);
     return await clients;
   }
 }
 
-function connectionOf({ apiUrl, sshHost, credentials }: HostAccount, read: Pick<Connection, "ca" | "credentials">): Connection {
+function toConnection(
+  { apiUrl, sshHost, credentials }: HostAccount,
+  secrets: Pick<GitHubConnection, "ca" | "credentials">,
+): GitHubConnection {
   const { namespace, name } = credentials.kind === "token" ? credentials.token : credentials.privateKey;
-  return { apiUrl, sshHost, ...read, name: `${namespace}/${name}` };
+  return { apiUrl, sshHost, ...secrets, name: `${namespace}/${name}` };
 }

@@ -1,14 +1,14 @@
 import type { Octokit } from "@octokit/rest";
 import type { Probot } from "probot";
 import { exclusionAdvice } from "../../core/destination/no-account.ts";
-import { forgetOldest } from "../../core/git/forget-oldest.ts";
-import { repositoryKey } from "../../core/git/parse-repository.ts";
+import { evictOldest } from "../../core/git/evict-oldest.ts";
+import { getRepositoryKey } from "../../core/git/parse-repository.ts";
 import type { Repository } from "../../core/git/relation.ts";
 import { limits } from "../../core/limits.ts";
 import type { GitHubClients } from "./clients.ts";
 import { NotInstalledError } from "../shared/not-installed-error.ts";
-import { installationClient, type InstallationClientOptions } from "./installation-client.ts";
-import { statusOf } from "./status-of.ts";
+import { createInstallationClient, type InstallationClientOptions } from "./installation-client.ts";
+import { getOctokitStatus } from "./error-status.ts";
 
 export interface AppClientsOptions extends Omit<InstallationClientOptions, "createToken"> {
   /** Called if the App is not installed on a requested repository. */
@@ -21,7 +21,7 @@ export interface AppClientsOptions extends Omit<InstallationClientOptions, "crea
  */
 export class AppClients implements GitHubClients {
   readonly #probot: Probot;
-  /** Repository → the lookup of its installation id; at most `limits.installationsKnownMax`. */
+  /** Repository → the lookup of its installation id; at most `limits.cachedInstallationsMax`. */
   readonly #installations = new Map<string, Promise<number>>();
   /** The repositories that have been looked up. Every client's token is newer than that. */
   readonly #covered = new Map<string, true>();
@@ -37,18 +37,18 @@ export class AppClients implements GitHubClients {
   }
 
   async forRepository(repository: Repository, signal: AbortSignal): Promise<Octokit> {
-    const key = repositoryKey(repository);
-    let asked = this.#installations.get(key);
-    if (asked === undefined) {
-      asked = this.#lookUp(repository, signal);
-      this.#installations.set(key, asked);
-      asked.catch((error: unknown) => {
+    const key = getRepositoryKey(repository);
+    let lookup = this.#installations.get(key);
+    if (lookup === undefined) {
+      lookup = this.#lookUp(repository, signal);
+      this.#installations.set(key, lookup);
+      lookup.catch((error: unknown) => {
         this.#installations.delete(key);
         if (error instanceof NotInstalledError) this.#options.onMissing?.(repository);
       });
-      forgetOldest(this.#installations, limits.installationsKnownMax);
+      evictOldest(this.#installations, limits.cachedInstallationsMax);
     }
-    const id = await asked;
+    const id = await lookup;
     let octokit = this.#octokits.get(id);
     if (octokit === undefined) {
       octokit = this.#connect(id);
@@ -59,21 +59,21 @@ export class AppClients implements GitHubClients {
   }
 
   async botLogin(_: Repository, signal: AbortSignal): Promise<string> {
-    const asked = this.#login ?? this.#askLogin(signal);
-    this.#login = asked;
-    asked.catch(() => {
+    const lookup = this.#login ?? this.#fetchLogin(signal);
+    this.#login = lookup;
+    lookup.catch(() => {
       this.#login = null;
     });
-    return await asked;
+    return await lookup;
   }
 
   /** Clears the cached installations, after an installation was added, removed or changed. */
-  forget(): void {
+  clear(): void {
     this.#installations.clear();
     this.#octokits.clear();
   }
 
-  async #askLogin(signal: AbortSignal): Promise<string> {
+  async #fetchLogin(signal: AbortSignal): Promise<string> {
     const app = await this.#probot.auth();
     const { data } = await app.rest.apps.getAuthenticated({ request: { signal } });
     if (data?.slug === undefined) throw new Error("GitHub did not return the GitHub App's name");
@@ -83,10 +83,10 @@ export class AppClients implements GitHubClients {
   /** A token for selected repositories may lack one that was selected after it was made. So a new repository gets a new token. */
   async #lookUp(repository: Repository, signal: AbortSignal): Promise<number> {
     const { id, hasSelection } = await this.findInstallation(repository, signal);
-    const key = repositoryKey(repository);
+    const key = getRepositoryKey(repository);
     if (hasSelection && !this.#covered.has(key)) this.#octokits.delete(id);
     this.#covered.set(key, true);
-    forgetOldest(this.#covered, limits.installationsKnownMax);
+    evictOldest(this.#covered, limits.cachedInstallationsMax);
     return id;
   }
 
@@ -99,7 +99,7 @@ export class AppClients implements GitHubClients {
         throw new Error(`GitHub returned no installation ID for ${owner}/${name}`);
       return { id: data.id, hasSelection: data.repository_selection === "selected" };
     } catch (error) {
-      if (statusOf(error) !== 404) throw error;
+      if (getOctokitStatus(error) !== 404) throw error;
       const remedy =
         `Install it there. If the GitHub App is private and ${owner} does not own it, ` +
         "first make it public or internal, or use a second GitHub App with auth.appSecretRef (docs/reference/install.md#several-organizations)";
@@ -110,15 +110,15 @@ export class AppClients implements GitHubClients {
   }
 
   async #connect(id: number): Promise<Octokit> {
-    const octokit = await installationClient({ ...this.#options, createToken: () => this.#createToken(id) });
+    const octokit = await createInstallationClient({ ...this.#options, createToken: () => this.#createToken(id) });
     octokit.hook.wrap("request", async (request, options) => {
       try {
         return await request(options);
       } catch (error) {
-        const status = statusOf(error);
+        const status = getOctokitStatus(error);
         // A 404 usually means an unknown commit, but the App may also have been removed from the repository.
-        if (status === 404) this.#forgetRepository(options as { owner?: unknown; repo?: unknown });
-        if (status === 401 || (status === 403 && isAboutAccess(error))) this.#forgetInstallation(id);
+        if (status === 404) this.#evictRepository(options as { owner?: unknown; repo?: unknown });
+        if (status === 401 || (status === 403 && isAccessRevoked(error))) this.#evictInstallation(id);
         throw error;
       }
     });
@@ -132,22 +132,22 @@ export class AppClients implements GitHubClients {
       if (typeof data.token !== "string") throw new Error("GitHub's response does not contain an installation token");
       return data.token;
     } catch (error) {
-      if (statusOf(error) !== 404) throw error;
+      if (getOctokitStatus(error) !== 404) throw error;
       // The App may have been installed again under another number. The next try looks that up.
-      this.#forgetInstallation(id);
+      this.#evictInstallation(id);
       throw new Error(`GitHub 404: installation ${id} of the GitHub App no longer exists`, { cause: error });
     }
   }
 
-  #forgetRepository({ owner, repo }: { owner?: unknown; repo?: unknown }): void {
-    const end = `/${String(owner)}/${String(repo)}`.toLowerCase();
-    for (const key of this.#installations.keys()) if (key.endsWith(end)) this.#installations.delete(key);
+  #evictRepository({ owner, repo }: { owner?: unknown; repo?: unknown }): void {
+    const suffix = `/${String(owner)}/${String(repo)}`.toLowerCase();
+    for (const key of this.#installations.keys()) if (key.endsWith(suffix)) this.#installations.delete(key);
   }
 
-  #forgetInstallation(id: number): void {
-    for (const [key, asked] of this.#installations) {
-      void asked.then(
-        (known) => known === id && this.#installations.get(key) === asked && this.#installations.delete(key),
+  #evictInstallation(id: number): void {
+    for (const [key, lookup] of this.#installations) {
+      void lookup.then(
+        (foundId) => foundId === id && this.#installations.get(key) === lookup && this.#installations.delete(key),
         () => {},
       );
     }
@@ -155,6 +155,6 @@ export class AppClients implements GitHubClients {
 }
 
 /** True if a 403 is not a rate limit: the App was removed from the repository, or its installation was suspended. */
-function isAboutAccess(error: unknown): boolean {
+function isAccessRevoked(error: unknown): boolean {
   return /not accessible|suspended/i.test(error instanceof Error ? error.message : "");
 }

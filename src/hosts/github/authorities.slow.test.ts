@@ -14,10 +14,10 @@ import { createHttpClient, type HttpClient } from "../../http/client.ts";
 import { createLog } from "../../telemetry/log.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
 import { AccountClients } from "./account-clients.ts";
-import { hostOutcome } from "../../destinations/host-outcome.ts";
+import { toHostOutcome } from "../../destinations/host-outcome.ts";
 import { GitReader } from "../git-reader.ts";
 import { startGitHub } from "./start-github.ts";
-import { gitHubFailure } from "./failure.ts";
+import { classifyGitHubError } from "./failure.ts";
 import { onlyGitHub } from "../../../test/modules/github/host-of.ts";
 
 const authority = createAuthority("the company");
@@ -36,11 +36,11 @@ beforeAll(async () => {
     clock: systemClock,
     log: createLog({ level: "fatal" }),
     metrics: await createMetrics(),
-    guardedFetch: http.fetchTrusting,
+    guardedFetch: http.createGuardedFetch,
     onPushed: () => {},
     onInstalled: () => {},
   });
-  accounts = new AccountClients({ own: clients, connect, secret: async ({ key }) => secrets[key] ?? "" });
+  accounts = new AccountClients({ own: clients, connect, readSecret: async ({ key }) => secrets[key] ?? "" });
 });
 afterAll(async () => {
   await Promise.all([ghes.close(), http.close()]);
@@ -53,11 +53,11 @@ function account(ca: string): HostAccount {
 
 async function statusAs(ca: string): Promise<unknown> {
   try {
-    const octokit = await (await accounts.of(account(ca), signal)).forRepository(onGhes, signal);
+    const octokit = await (await accounts.getClients(account(ca), signal)).forRepository(onGhes, signal);
     return (await octokit.rest.repos.createCommitStatus({ owner: "acme", repo: "shop", sha: ghes.first, state: "success" }))
       .status;
   } catch (error) {
-    return hostOutcome(gitHubFailure(error, 0), { isWrite: true });
+    return toHostOutcome(classifyGitHubError(error, 0), { isWrite: true });
   }
 }
 
@@ -71,13 +71,13 @@ test("a write to a GHES succeeds if the account names its CA; otherwise the reas
 });
 
 test("an account keeps its clients while the same token is used with another CA", async () => {
-  const clients = await accounts.of(account("ca.crt"), signal);
-  await accounts.of(account(""), signal);
-  expect(await accounts.of(account("ca.crt"), signal)).toBe(clients);
+  const clients = await accounts.getClients(account("ca.crt"), signal);
+  await accounts.getClients(account(""), signal);
+  expect(await accounts.getClients(account("ca.crt"), signal)).toBe(clients);
 });
 
 test("an untrusted certificate causes no wait for history, so that a write can report the problem", async () => {
-  const host = new GitReader({ hostOf: onlyGitHub((it, abort) => accounts.of(it, abort)), clock: systemClock });
+  const host = new GitReader({ getHost: onlyGitHub((it, abort) => accounts.getClients(it, abort)), clock: systemClock });
   const headAs = (ca: string) => host.branchHead({ repository: onGhes, branch: "main", accounts: [account(ca)] }, signal);
   expect(await headAs("ca.crt")).toEqual({ kind: "head", sha: ghes.first });
   expect(await headAs("")).toMatchObject({ kind: "noRepository" });
@@ -86,7 +86,7 @@ test("an untrusted certificate causes no wait for history, so that a write can r
 test("NODE_EXTRA_CA_CERTS names the authority of Signalman's own GitHub", async () => {
   const file = join(await mkdtemp(join(tmpdir(), "signalman-ca-")), "ca.crt");
   await writeFile(file, authority.certificate);
-  const octokit = await (await accounts.of(account("ca.crt"), signal)).forRepository(onGhes, signal);
+  const octokit = await (await accounts.getClients(account("ca.crt"), signal)).forRepository(onGhes, signal);
   const status = { owner: "acme", repo: "shop", sha: ghes.first, state: "success", context: "fleet/a/b" } as const;
   await octokit.rest.repos.createCommitStatus(status);
   const args = ["wait", "--repository", "acme/shop", "--commit", ghes.first, "--context", "fleet/a/b", "--timeout", "10s"];

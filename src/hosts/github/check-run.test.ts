@@ -7,12 +7,12 @@ import {
   neverAborted,
   type DestinationUnderTest,
 } from "../../../test/modules/github/destination-under-test.ts";
-import type { Outcome } from "../../core/delivery/stream/outcome.ts";
+import type { SendOutcome } from "../../core/delivery/stream/outcome.ts";
 import type { Message } from "../../core/message/message.ts";
-import { type SampleChanges, sampleMessage } from "../../core/message/sample-message.ts";
+import { type SampleOverrides, createSampleMessage } from "../../core/message/sample-message.ts";
 import { hostKinds } from "../../core/destination/kinds.ts";
-import { checkRun } from "./check-run.ts";
-import { commitStatus } from "../../destinations/commit-status.ts";
+import { checkRunDestination } from "./check-run.ts";
+import { commitStatusDestination } from "../../destinations/commit-status.ts";
 
 let under: DestinationUnderTest;
 let commit = "";
@@ -26,13 +26,20 @@ afterEach(async () => {
 });
 
 /** A message about a long-running rollout. */
-const message = (event: Message["event"], changes: SampleChanges = {}) => {
+const message = (event: Message["event"], changes: SampleOverrides = {}) => {
   const rollout = { startedMs: 0, ...changes.rollout };
-  return sampleMessage(event, { commit, epoch: 0, pullRequests: [], createdMs: under.github.world.now(), ...changes, rollout });
+  return createSampleMessage(event, {
+    commit,
+    epoch: 0,
+    pullRequests: [],
+    createdMs: under.github.world.now(),
+    ...changes,
+    rollout,
+  });
 };
 
-async function apply(input: Message, fields: { verify?: boolean; stream?: string } = {}): Promise<Outcome> {
-  return await checkRun.apply(attemptOf(hostKinds.checkRun.config({}), input, fields), under.io(), neverAborted);
+async function apply(input: Message, fields: { verify?: boolean; stream?: string } = {}): Promise<SendOutcome> {
+  return await checkRunDestination.apply(attemptOf(hostKinds.checkRun.config({}), input, fields), under.io(), neverAborted);
 }
 
 const runs = (sha = commit) => under.github.shop.checkRuns.list(sha);
@@ -50,7 +57,7 @@ test("is created once for a commit and updated in place: in progress, then its o
 });
 
 test("a commit whose own app runs has a success, without the errors of a neighbour", async () => {
-  const status = { commit, state: "success", description: "cart 2 deployed to 3/3 clusters", over: "anything" } as const;
+  const status = { commit, state: "success", description: "cart 2 deployed to 3/3 clusters", overwrites: "anything" } as const;
   await apply({ ...message("GitRepoFailed"), own: { commits: [status], heads: new Map() } });
   expect([shown(), runs()[0]?.summary]).toEqual([[`completed success ${status.description}`], status.description]);
 });
@@ -110,7 +117,7 @@ test("two streams have check runs of their own", async () => {
 test("never has the name of a status (github-facts §1.2)", async () => {
   const input = message("GitRepoReady");
   await apply(input);
-  await commitStatus.apply(attemptOf(sampleCommitStatus, input), under.io(), neverAborted);
+  await commitStatusDestination.apply(attemptOf(sampleCommitStatus, input), under.io(), neverAborted);
   const [status] = under.github.world.statuses("acme/shop", commit);
   expect(runs()[0]?.name).toBe(`${status?.context} rollout`);
 });
@@ -148,7 +155,11 @@ test("a check run that GitHub marks stale after 14 days still gets its outcome",
   });
   const newer = await under.github.shop.git.commit({ "fleet.yaml": "three" }, { message: "Third" });
   const input = message("GitRepoReady", { commit: newer, commitResults: [{ commit, result: "deployed" }] });
-  await checkRun.apply(attemptOf(hostKinds.checkRun.config({}), input), under.io({ github: async () => octokit }), neverAborted);
+  await checkRunDestination.apply(
+    attemptOf(hostKinds.checkRun.config({}), input),
+    under.io({ github: async () => octokit }),
+    neverAborted,
+  );
   expect(shown()).toEqual([`completed success Deployed with ${newer.slice(0, 7)} to 40/40 clusters`]);
 });
 
@@ -161,7 +172,7 @@ test("if an update fails, the check runs are read again, because ours may be gon
     throw Object.assign(new Error("Not Found"), { status: 404, response: { headers: {} } });
   });
   const input = attemptOf(hostKinds.checkRun.config({}), message("GitRepoReady", { relation: "same" }));
-  const refused = await checkRun.apply(input, under.io({ github: async () => octokit }), neverAborted);
+  const refused = await checkRunDestination.apply(input, under.io({ github: async () => octokit }), neverAborted);
   expect(refused).toMatchObject({ kind: "park", code: "NotFound" });
   const asked = under.github.world.requests.length;
   expect(await apply(message("GitRepoReady", { relation: "same" }))).toEqual({ kind: "delivered" });
@@ -177,7 +188,11 @@ test("a commit that will never be deployed: cancelled, since nothing of it faile
 test("a user's token may not write one: that parks the stream, and says so", async () => {
   const octokit = under.github.octokit();
   const io = under.io({ github: async () => octokit });
-  const outcome = await checkRun.apply(attemptOf(hostKinds.checkRun.config({}), message("GitRepoReady")), io, neverAborted);
+  const outcome = await checkRunDestination.apply(
+    attemptOf(hostKinds.checkRun.config({}), message("GitRepoReady")),
+    io,
+    neverAborted,
+  );
   expect(outcome).toMatchObject({
     kind: "park",
     reason: expect.stringContaining("You must authenticate via a GitHub App") as string,
@@ -197,14 +212,14 @@ test("1 MB of hostile errors fits on the page, and stays in its blocks", async (
 
 test("needs a repository on GitHub", async () => {
   const attempt = attemptOf(hostKinds.checkRun.config({}), message("GitRepoReady"), { repository: null });
-  expect(await checkRun.apply(attempt, under.io(), neverAborted)).toMatchObject({ kind: "park", code: "NotOnGitHub" });
+  expect(await checkRunDestination.apply(attempt, under.io(), neverAborted)).toMatchObject({ kind: "park", code: "NotOnGitHub" });
   expect(acmeShop.host).toBe("github.com");
 });
 
 test("Details lead where detailsUrl says, and nothing is written again after a restart", async () => {
   const config = hostKinds.checkRun.config({ detailsUrl: "https://rancher.example.com/c/{{gitRepo.name}}" });
   const applied = async (verify: boolean) =>
-    await checkRun.apply(attemptOf(config, message("GitRepoReady"), { verify }), under.io(), neverAborted);
+    await checkRunDestination.apply(attemptOf(config, message("GitRepoReady"), { verify }), under.io(), neverAborted);
   expect(await applied(false)).toEqual({ kind: "delivered" });
   expect(runs().map((it) => it.detailsUrl)).toEqual(["https://rancher.example.com/c/shop"]);
   under.restart();

@@ -1,30 +1,30 @@
 import { hash } from "node:crypto";
 import type { RestEndpointMethodTypes } from "@octokit/rest";
-import type { Outcome } from "../../core/delivery/stream/outcome.ts";
-import { templateContext } from "../../core/message/event-document.ts";
+import type { SendOutcome } from "../../core/delivery/stream/outcome.ts";
+import { buildTemplateContext } from "../../core/message/event-document.ts";
 import { renderUrl } from "../../core/message/webhook/render-url.ts";
-import { checkRunPage } from "../../core/message/status/check-run-page.ts";
-import { ownStatusOn } from "../../core/message/status/status-description.ts";
+import { formatCheckRunPage } from "../../core/message/status/check-run-page.ts";
+import { findOwnStatus } from "../../core/message/status/status-description.ts";
 import { escapeMarkdown } from "../../core/text/escape-markdown.ts";
 import type { CheckRunConfig } from "../../core/destination/kinds/check-run.ts";
-import { placeName } from "../../core/destination/kinds.ts";
-import { pagedList } from "./whole-list.ts";
+import { formatMarkName } from "../../core/destination/kinds.ts";
+import { paginate } from "./pagination.ts";
 import {
   type CommitMark,
   markCommits,
-  nothingShown,
-  rolloutLink,
-  runningCommit,
-  type Shown,
+  noMark,
+  buildRolloutLink,
+  getRunningCommit,
+  type ShownMark,
   type MarkContent,
 } from "../../destinations/commit-marks.ts";
-import { statusContext } from "../../core/destination/status-context.ts";
-import { type StatusWrite, statusWrites } from "../../destinations/commit-status-writes.ts";
+import { formatStatusContext } from "../../core/destination/status-context.ts";
+import { type StatusWrite, listStatusWrites } from "../../destinations/commit-status-writes.ts";
 import type { Attempt, Destination } from "../../destinations/destination.ts";
-import { rendered } from "../../destinations/rendered.ts";
-import { writerKey } from "../../destinations/writer-key.ts";
-import { type Access, parametersOf } from "./access.ts";
-import { worth } from "./paced-fetch.ts";
+import { renderOrPark } from "../../destinations/render-or-park.ts";
+import { getWriterKey } from "../../destinations/writer-key.ts";
+import { type GitHubContext, getRepoParams } from "./context.ts";
+import { toPriorityHeaders } from "./throttled-fetch.ts";
 import type { GitHubRepository } from "./github-host.ts";
 
 /**
@@ -33,20 +33,20 @@ import type { GitHubRepository } from "./github-host.ts";
  * `external_id`. It never has the name of a status: a branch rule that requires that name would wait for both
  * (github-facts §1.2).
  */
-export const checkRun: Destination<CheckRunConfig, GitHubRepository> = {
-  async apply(attempt, io, signal): Promise<Outcome> {
+export const checkRunDestination: Destination<CheckRunConfig, GitHubRepository> = {
+  async apply(attempt, io, signal): Promise<SendOutcome> {
     const { message, stream, config } = attempt;
-    const context = () => templateContext(message, stream);
-    const detailsUrl = rendered("checkRun.detailsUrl", () =>
-      config.detailsUrl === "" ? rolloutLink(attempt) : renderUrl(config, { source: config.detailsUrl, context }),
+    const context = () => buildTemplateContext(message, stream);
+    const detailsUrl = renderOrPark("checkRun.detailsUrl", () =>
+      config.detailsUrl === "" ? buildRolloutLink(attempt) : renderUrl(config, { source: config.detailsUrl, context }),
     );
     if (typeof detailsUrl !== "string") return detailsUrl;
-    const writes = statusWrites(message, { type: "checkRun", pullRequestHeads: false });
-    return await markCommits(checkRunMark(attempt, detailsUrl), { attempt, io, writes }, signal);
+    const writes = listStatusWrites(message, { type: "checkRun", pullRequestHeads: false });
+    return await markCommits(createCheckRunMark(attempt, detailsUrl), { attempt, io, writes }, signal);
   },
 };
 
-export function checkSlot(name: string, writer: string): string {
+export function getCheckRunSlot(name: string, writer: string): string {
   return `check ${name} ${writer}`;
 }
 
@@ -61,42 +61,48 @@ const conclusions: Readonly<Record<Exclude<StatusWrite["state"], "pending">, Con
 const states: Readonly<Record<string, StatusWrite["state"]>> = { success: "success", failure: "failure", cancelled: "error" };
 
 /** `detailsUrl`: "" if GitHub's own page is meant. */
-function checkRunMark(
+function createCheckRunMark(
   { message, stream, config, instance, rule }: Attempt<CheckRunConfig>,
   detailsUrl: string,
 ): CommitMark<GitHubRepository> {
-  const name = statusContext({ name: instance.name, place: placeName(config, message) });
+  const name = formatStatusContext({ name: instance.name, markName: formatMarkName(config, message) });
   const externalId = hash("sha256", [instance.cluster, stream].join("\n"), "base64url");
-  const pageOf = ({ sha, state, description }: StatusWrite) => {
+  const renderPage = ({ sha, state, description }: StatusWrite) => {
     // The page is about the whole GitRepo, and must not show a neighbour's errors under a success.
-    const isApart = ownStatusOn(sha, message) !== undefined && (state !== "failure" || message.rollout.failure === null);
-    return sha === runningCommit(message) && !isApart ? checkRunPage(message) : escapeMarkdown(description);
+    const hasOwnResult = findOwnStatus(sha, message) !== undefined && (state !== "failure" || message.rollout.failure === null);
+    return sha === getRunningCommit(message) && !hasOwnResult ? formatCheckRunPage(message) : escapeMarkdown(description);
   };
   return {
     // Another account's run cannot be updated.
-    slotOf: () => checkSlot(name, writerKey(rule)),
-    writesOnce: true,
-    contentOf: (write) => contentOf({ state: write.state, title: write.description, summary: pageOf(write), detailsUrl }),
-    ask: (place, { sha }) => fetchShown(place, { sha, name, externalId, isLinked: detailsUrl !== "" }),
-    async write(place, write, { id, state: shown }) {
+    getSlot: () => getCheckRunSlot(name, getWriterKey(rule)),
+    isSingleRequest: true,
+    getContent: (write) =>
+      toMarkContent({ state: write.state, title: write.description, summary: renderPage(write), detailsUrl }),
+    read: (github, { sha }) => fetchCurrentMark(github, { sha, name, externalId, isLinked: detailsUrl !== "" }),
+    async write(github, write, { id, state: shown }) {
       const { state } = write;
       // A completed run cannot be reopened: GitHub answers 200 but keeps the old outcome (Mergifyio/mergify#1989). So create a
       // new run; GitHub shows the newest run of a name.
       const isUpdated = id !== 0 && (state !== "pending" || shown === "pending");
       const content = {
-        ...parametersOf(place),
+        ...getRepoParams(github),
         ...(state === "pending"
           ? { status: "in_progress" as const }
           : { status: "completed" as const, conclusion: conclusions[state] }),
         ...(detailsUrl !== "" && { details_url: detailsUrl }),
-        output: { title: write.description, summary: pageOf(write) },
-        headers: worth(write.worth),
+        output: { title: write.description, summary: renderPage(write) },
+        headers: toPriorityHeaders(write.worth),
       };
       if (isUpdated) {
-        await place.octokit.rest.checks.update({ ...content, check_run_id: id });
+        await github.octokit.rest.checks.update({ ...content, check_run_id: id });
         return id;
       }
-      const { data } = await place.octokit.rest.checks.create({ ...content, name, head_sha: write.sha, external_id: externalId });
+      const { data } = await github.octokit.rest.checks.create({
+        ...content,
+        name,
+        head_sha: write.sha,
+        external_id: externalId,
+      });
       // A truncated answer arrives as a string. The state on GitHub is then unknown.
       if (typeof data.id !== "number") throw new Error("GitHub's response does not contain a check run");
       return data.id;
@@ -104,31 +110,33 @@ function checkRunMark(
   };
 }
 
-async function fetchShown(
-  place: Access,
+async function fetchCurrentMark(
+  github: GitHubContext,
   { sha, name, externalId, isLinked }: { sha: string; name: string; externalId: string; isLinked: boolean },
-): Promise<Shown> {
-  const runs = await checkRunsOfApp(place, { ref: sha, check_name: name, filter: "all" });
+): Promise<ShownMark> {
+  const runs = await listOwnCheckRuns(github, { ref: sha, check_name: name, filter: "all" });
   const ours = runs.find((it) => it.external_id === externalId);
-  if (ours === undefined) return nothingShown;
-  return { id: ours.id, ...contentOf({ ...readRun(ours), detailsUrl: isLinked ? (ours.details_url ?? "") : "" }) };
+  if (ours === undefined) return noMark;
+  return { id: ours.id, ...toMarkContent({ ...readRun(ours), detailsUrl: isLinked ? (ours.details_url ?? "") : "" }) };
 }
 
-type DescribedRun = RestEndpointMethodTypes["checks"]["get"]["response"]["data"];
+type DocumentedCheckRun = RestEndpointMethodTypes["checks"]["get"]["response"]["data"];
 /** A check run as GitHub lists it. GitHub's description of its API lacks `stale`. */
-export type ListedRun = Omit<DescribedRun, "conclusion"> & { readonly conclusion: DescribedRun["conclusion"] | "stale" };
+export type ListedCheckRun = Omit<DocumentedCheckRun, "conclusion"> & {
+  readonly conclusion: DocumentedCheckRun["conclusion"] | "stale";
+};
 
 /** Our App's check runs on a commit, newest first. Without `filter`, GitHub lists only the newest run of each name. */
-export async function checkRunsOfApp(
-  access: Access,
+export async function listOwnCheckRuns(
+  github: GitHubContext,
   query: { ref: string; check_name?: string; filter?: "all" },
-): Promise<readonly ListedRun[]> {
-  const bot = await access.login();
-  const runs = pagedList(pagesMax, async (paging) => {
-    const { data } = await access.octokit.rest.checks.listForRef({ ...parametersOf(access), ...query, ...paging });
+): Promise<readonly ListedCheckRun[]> {
+  const bot = await github.login();
+  const runs = paginate(pagesMax, async (paging) => {
+    const { data } = await github.octokit.rest.checks.listForRef({ ...getRepoParams(github), ...query, ...paging });
     return data.check_runs;
   });
-  const ours: ListedRun[] = [];
+  const ours: ListedCheckRun[] = [];
   for await (const run of runs) if (`${run.app?.slug}[bot]` === bot) ours.push(run);
   return ours.toSorted((one, other) => other.id - one.id);
 }
@@ -145,13 +153,13 @@ interface RunText {
 }
 
 /** `stale` is GitHub's conclusion for a run that has been in progress for 14 days (github-facts §1.2). */
-function readRun({ conclusion, output }: ListedRun): Omit<RunText, "detailsUrl"> {
+function readRun({ conclusion, output }: ListedCheckRun): Omit<RunText, "detailsUrl"> {
   const state = conclusion === null || conclusion === "stale" ? "pending" : (states[conclusion] ?? "error");
   return { state, title: output.title ?? "", summary: output.summary ?? "" };
 }
 
 /** Pages are long, so only their hash is kept. GitHub may change line ends and trailing white space. */
-function contentOf({ state, title, summary, detailsUrl }: RunText): MarkContent {
+function toMarkContent({ state, title, summary, detailsUrl }: RunText): MarkContent {
   const page = summary.replaceAll("\r\n", "\n").trimEnd();
   return { state, text: `${title}\n${hash("sha256", page, "base64url")} ${detailsUrl}` };
 }

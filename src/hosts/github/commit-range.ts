@@ -1,8 +1,8 @@
 import type { CommitNode } from "../../core/git/relation.ts";
 import { limits } from "../../core/limits.ts";
 import type { ListedCommit } from "../../ports/git-host.ts";
-import { type Access, parametersOf } from "./access.ts";
-import { statusOf } from "./status-of.ts";
+import { type GitHubContext, getRepoParams } from "./context.ts";
+import { getOctokitStatus } from "./error-status.ts";
 
 /** GitHub's maximum page size for a comparison (github-facts §1.6). */
 const commitsInPage = 100;
@@ -11,14 +11,14 @@ const commitsInPage = 100;
  * The commits in base..head with their parents, oldest first. Keeps the newest `limits.rangeCommitsMax`. Without a common
  * ancestor, returns only the head, so that at least its pull request is found.
  */
-export async function commitRange(access: Access, base: string, head: string): Promise<readonly ListedCommit[]> {
+export async function fetchCommitRange(github: GitHubContext, base: string, head: string): Promise<readonly ListedCommit[]> {
   const basehead = `${base}...${head}`;
   try {
-    const first = await page(access, basehead, 1);
+    const first = await fetchPage(github, basehead, 1);
     const pages = Math.ceil(first.total / commitsInPage);
     const from = Math.max(2, pages - limits.rangeCommitsMax / commitsInPage + 1);
     const commits = from > 2 ? [] : [...first.commits];
-    for (let number = from; number <= pages; number += 1) commits.push(...(await page(access, basehead, number)).commits);
+    for (let number = from; number <= pages; number += 1) commits.push(...(await fetchPage(github, basehead, number)).commits);
     return commits.slice(-limits.rangeCommitsMax);
   } catch (error) {
     if (hasNoCommonAncestor(error)) return [{ sha: head, parents: [], message: "" }];
@@ -28,13 +28,13 @@ export async function commitRange(access: Access, base: string, head: string): P
 
 /** History was rewritten from its root: GitHub says so with a 404 that is not "not found" (github-facts §1.6). */
 export function hasNoCommonAncestor(error: unknown): boolean {
-  return statusOf(error) === 404 && /no common ancestor/i.test(messageOf(error));
+  return getOctokitStatus(error) === 404 && /no common ancestor/i.test(getErrorMessage(error));
 }
 
 /** Converts a comparison's commits to nodes of the commit graph. Skips commits that have no `parents` field. */
-export function nodesOf(commits: readonly (ComparedCommit | undefined)[]): readonly CommitNode[] {
-  const known = commits.filter((it) => it !== undefined && Array.isArray(it.parents)) as readonly ComparedCommit[];
-  return known.map((it) => ({ sha: it.sha, parents: it.parents.flatMap((parent) => parent.sha ?? []) }));
+export function toCommitNodes(commits: readonly (ComparedCommit | undefined)[]): readonly CommitNode[] {
+  const valid = commits.filter((it) => it !== undefined && Array.isArray(it.parents)) as readonly ComparedCommit[];
+  return valid.map((it) => ({ sha: it.sha, parents: it.parents.flatMap((parent) => parent.sha ?? []) }));
 }
 
 interface ComparedCommit {
@@ -42,21 +42,21 @@ interface ComparedCommit {
   readonly parents: readonly { readonly sha?: string }[];
 }
 
-async function page(
-  access: Access,
+async function fetchPage(
+  github: GitHubContext,
   basehead: string,
   number: number,
 ): Promise<{ total: number; commits: readonly ListedCommit[] }> {
-  const { data } = await access.octokit.rest.repos.compareCommitsWithBasehead({
-    ...parametersOf(access),
+  const { data } = await github.octokit.rest.repos.compareCommitsWithBasehead({
+    ...getRepoParams(github),
     basehead,
     per_page: commitsInPage,
     page: number,
   });
-  const commits = data.commits.flatMap((it) => nodesOf([it]).map((node) => ({ ...node, message: it.commit.message })));
+  const commits = data.commits.flatMap((it) => toCommitNodes([it]).map((node) => ({ ...node, message: it.commit.message })));
   return { total: data.total_commits, commits };
 }
 
-function messageOf(error: unknown): string {
+function getErrorMessage(error: unknown): string {
   return error instanceof Error ? error.message : "";
 }

@@ -1,8 +1,8 @@
 import { limits } from "../../core/limits.ts";
-import { gitHubFailure } from "./failure.ts";
+import { classifyGitHubError } from "./failure.ts";
 import { newOctokit } from "./new-octokit.ts";
 import type { AnonymousAccess } from "./reach-github.ts";
-import { statusOf } from "./status-of.ts";
+import { getOctokitStatus } from "./error-status.ts";
 
 /** A GitHub App's details, which GitHub returns only once, at registration. */
 export interface RegisteredApp {
@@ -17,8 +17,8 @@ export interface RegisteredApp {
 }
 
 /** GitHub gave no answer, or none about the code. The code may still be unused. */
-export class PassingError extends Error {
-  override readonly name = "PassingError";
+export class TransientError extends Error {
+  override readonly name = "TransientError";
 }
 
 /**
@@ -32,10 +32,10 @@ export async function convertManifest(code: string, access: AnonymousAccess): Pr
   try {
     ({ data } = await octokit.rest.apps.createFromManifest({ code, request: { signal, redirect: "error" } }));
   } catch (error) {
-    if (statusOf(error) === 404)
+    if (getOctokitStatus(error) === 404)
       throw new Error("GitHub rejected the code: it was already used or is more than an hour old", { cause: error });
-    const { kind, reason } = gitHubFailure(error, access.now());
-    throw new (kind === "refused" ? Error : PassingError)(reason.replaceAll(code, "***"), { cause: error });
+    const { kind, reason } = classifyGitHubError(error, access.now());
+    throw new (kind === "refused" ? Error : TransientError)(reason.replaceAll(code, "***"), { cause: error });
   }
   const { id, name, html_url: url, pem: privateKey, webhook_secret: webhookSecret } = data;
   const isApp = Number.isSafeInteger(id) && id > 0 && typeof privateKey === "string" && privateKey.includes("PRIVATE KEY-----");

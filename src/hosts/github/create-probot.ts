@@ -1,7 +1,7 @@
 import type { Probot } from "probot";
 import type { Fetch } from "../../http/guarded-fetch.ts";
 import type { Log } from "../../telemetry/log.ts";
-import { versionedFetch } from "./versioned-fetch.ts";
+import { withApiVersion } from "./versioned-fetch.ts";
 
 export interface CreateProbotOptions {
   readonly appId: number;
@@ -19,7 +19,7 @@ export interface CreateProbotOptions {
 export async function createProbot(options: CreateProbotOptions): Promise<Probot> {
   const { appId, privateKey, webhookSecret, baseUrl, fetch, log } = options;
   const { Probot, ProbotOctokit } = await import("probot");
-  const request = { fetch: versionedFetch(fetch) };
+  const request = { fetch: withApiVersion(fetch) };
   const probot = new Probot({
     appId,
     privateKey,

@@ -6,11 +6,11 @@ import {
   neverAborted,
   type DestinationUnderTest,
 } from "../../../test/modules/github/destination-under-test.ts";
-import type { Outcome } from "../../core/delivery/stream/outcome.ts";
+import type { SendOutcome } from "../../core/delivery/stream/outcome.ts";
 import type { Message } from "../../core/message/message.ts";
-import { type SampleChanges, sampleMessage } from "../../core/message/sample-message.ts";
+import { type SampleOverrides, createSampleMessage } from "../../core/message/sample-message.ts";
 import { hostKinds } from "../../core/destination/kinds.ts";
-import { deployment } from "./deployment.ts";
+import { deploymentDestination } from "./deployment.ts";
 
 let under: DestinationUnderTest;
 let commit = "";
@@ -24,9 +24,16 @@ afterEach(async () => {
 });
 
 /** A message about a long-running rollout. */
-const message = (event: Message["event"], changes: SampleChanges = {}) => {
+const message = (event: Message["event"], changes: SampleOverrides = {}) => {
   const rollout = { startedMs: 0, ...changes.rollout };
-  return sampleMessage(event, { commit, epoch: 0, pullRequests: [], createdMs: under.github.world.now(), ...changes, rollout });
+  return createSampleMessage(event, {
+    commit,
+    epoch: 0,
+    pullRequests: [],
+    createdMs: under.github.world.now(),
+    ...changes,
+    rollout,
+  });
 };
 
 interface Fields {
@@ -37,9 +44,9 @@ async function apply(
   input: Message,
   fields: Fields = {},
   written: Parameters<typeof hostKinds.deployment.config>[0] = {},
-): Promise<Outcome> {
+): Promise<SendOutcome> {
   const attempt = attemptOf(hostKinds.deployment.config(written), input, fields);
-  return await deployment.apply(attempt, under.io(), neverAborted);
+  return await deploymentDestination.apply(attempt, under.io(), neverAborted);
 }
 
 /** Oldest first: "sha environment: states, oldest first". */

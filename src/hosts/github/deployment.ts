@@ -1,35 +1,35 @@
 import { hash } from "node:crypto";
-import type { Outcome } from "../../core/delivery/stream/outcome.ts";
-import { positionOf } from "../../core/delivery/stream/receiver-position.ts";
-import { objectOf, parseJson } from "../../core/fleet/raw-value.ts";
+import type { SendOutcome } from "../../core/delivery/stream/outcome.ts";
+import { getMessagePosition } from "../../core/delivery/stream/receiver-position.ts";
+import { toObject, parseJson } from "../../core/fleet/raw-value.ts";
 import { limits } from "../../core/limits.ts";
-import { templateContext } from "../../core/message/event-document.ts";
+import { buildTemplateContext } from "../../core/message/event-document.ts";
 import { renderUrl } from "../../core/message/webhook/render-url.ts";
 import { renderField } from "../../core/template/render-field.ts";
-import { plainContext } from "../../core/destination/kind.ts";
+import { formatDefaultContext } from "../../core/destination/kind.ts";
 import type { DeploymentConfig } from "../../core/destination/kinds/deployment.ts";
-import { cut } from "../../core/text/cut.ts";
-import { oneLineName } from "../../core/text/one-line.ts";
-import type { Worth } from "../../ports/git-host.ts";
-import { pagedList, wholeList } from "./whole-list.ts";
+import { truncate } from "../../core/text/truncate.ts";
+import { toOneLineName } from "../../core/text/one-line.ts";
+import type { WritePriority } from "../../ports/git-host.ts";
+import { paginate, requireCompleteList } from "./pagination.ts";
 import {
   type CommitMark,
   markCommits,
-  nothingShown,
-  runningCommit,
-  type Shown,
+  noMark,
+  getRunningCommit,
+  type ShownMark,
   type MarkContent,
 } from "../../destinations/commit-marks.ts";
-import { statusContext } from "../../core/destination/status-context.ts";
-import { type StatusWrite, statusWrites } from "../../destinations/commit-status-writes.ts";
+import { formatStatusContext } from "../../core/destination/status-context.ts";
+import { type StatusWrite, listStatusWrites } from "../../destinations/commit-status-writes.ts";
 import type { Attempt, Destination } from "../../destinations/destination.ts";
-import { rendered, templateFailed } from "../../destinations/rendered.ts";
-import { type Access, parametersOf } from "./access.ts";
-import { worth } from "./paced-fetch.ts";
+import { renderOrPark, createTemplateFailure } from "../../destinations/render-or-park.ts";
+import { type GitHubContext, getRepoParams } from "./context.ts";
+import { toPriorityHeaders } from "./throttled-fetch.ts";
 import type { GitHubRepository } from "./github-host.ts";
 
 /** Deployments of a stream that are searched for the last success. It is rare that so many in a row fail or are replaced. */
-const formerDeploymentsMax = 10;
+const previousDeploymentsMax = 10;
 
 /**
  * GitHub's deployments: one for each rollout × environment, with a status for each stage. We only report, so `auto_merge` is off
@@ -40,30 +40,30 @@ const formerDeploymentsMax = 10;
  * `auto_inactive` is off, or GitHub would also retire the deployments of other GitRepos that still run in the environment. We
  * retire our own earlier deployment before the new one succeeds.
  */
-export const deployment: Destination<DeploymentConfig, GitHubRepository> = {
-  async apply(attempt, io, signal): Promise<Outcome> {
-    const environment = environmentOf(attempt);
+export const deploymentDestination: Destination<DeploymentConfig, GitHubRepository> = {
+  async apply(attempt, io, signal): Promise<SendOutcome> {
+    const environment = resolveEnvironment(attempt);
     if (typeof environment !== "string") return environment;
     const { message, stream, instance, config } = attempt;
-    const context = () => templateContext(message, stream);
-    const linkOf = (field: "environmentUrl" | "logUrl") =>
-      rendered(`deployment.${field}`, () => renderUrl(config, { source: config[field], context }));
-    const [environmentUrl, logUrl] = [linkOf("environmentUrl"), linkOf("logUrl")];
+    const context = () => buildTemplateContext(message, stream);
+    const renderLink = (field: "environmentUrl" | "logUrl") =>
+      renderOrPark(`deployment.${field}`, () => renderUrl(config, { source: config[field], context }));
+    const [environmentUrl, logUrl] = [renderLink("environmentUrl"), renderLink("logUrl")];
     if (typeof environmentUrl !== "string") return environmentUrl;
     if (typeof logUrl !== "string") return logUrl;
     const key = hash("sha256", [instance.cluster, stream].join("\n"), "base64url");
-    const { epoch, commit, rolledBackFrom } = positionOf(message);
-    const mark = deploymentMark({
+    const { epoch, commit, rolledBackFrom } = getMessagePosition(message);
+    const mark = createDeploymentMark({
       environment,
       config,
       links: { environment_url: environmentUrl, log_url: logUrl },
       key,
       // GitRepoRemoved has no running commit. It only closes deployments, whichever rollout they belong to.
-      running: message.event === "GitRepoRemoved" ? "" : runningCommit(message),
+      running: message.event === "GitRepoRemoved" ? "" : getRunningCommit(message),
       rollout: [epoch, commit, rolledBackFrom].join("/"),
       epoch,
     });
-    const writes = statusWrites(message, { type: "deployment", pullRequestHeads: false });
+    const writes = listStatusWrites(message, { type: "deployment", pullRequestHeads: false });
     return await markCommits(mark, { attempt, io, writes }, signal);
   },
 };
@@ -80,7 +80,7 @@ interface Links {
 }
 const noLinks: Links = { environment_url: "", log_url: "" };
 
-interface Marked {
+interface DeploymentParams {
   readonly environment: string;
   readonly config: DeploymentConfig;
   /** The links for the running commit. Other commits get none, because they no longer run anywhere. */
@@ -94,38 +94,45 @@ interface Marked {
   readonly epoch: number;
 }
 
-function environmentOf({ message, stream, config, instance }: Attempt<DeploymentConfig>): string | Outcome {
-  if (config.environment === "") return statusContext({ name: instance.name, place: plainContext(message) });
-  const context = templateContext(message, stream);
+function resolveEnvironment({ message, stream, config, instance }: Attempt<DeploymentConfig>): string | SendOutcome {
+  if (config.environment === "") return formatStatusContext({ name: instance.name, markName: formatDefaultContext(message) });
+  const context = buildTemplateContext(message, stream);
   const field = { source: config.environment, contentType: "text/plain", context } as const;
-  const text = rendered("deployment.environment", () => renderField(config, field));
+  const text = renderOrPark("deployment.environment", () => renderField(config, field));
   if (typeof text !== "string") return text;
-  const name = oneLineName(text).trim();
-  return name === "" ? templateFailed("deployment.environment", "produces an empty name") : cut(name, limits.environmentMax);
+  const name = toOneLineName(text).trim();
+  return name === ""
+    ? createTemplateFailure("deployment.environment", "produces an empty name")
+    : truncate(name, limits.environmentMax);
 }
 
-function deploymentMark(marked: Marked): CommitMark<GitHubRepository> {
-  const { environment, key, running, rollout } = marked;
+function createDeploymentMark(params: DeploymentParams): CommitMark<GitHubRepository> {
+  const { environment, key, running, rollout } = params;
   const isRunning = ({ sha }: StatusWrite) => sha === running;
-  const rolloutOf = (write: StatusWrite) => (isRunning(write) ? rollout : "");
-  const linksOf = (write: StatusWrite) => (isRunning(write) ? marked.links : noLinks);
-  const stateOf = (write: StatusWrite) => (isRunning(write) ? runningState[write.state] : formerState(write));
+  const getRollout = (write: StatusWrite) => (isRunning(write) ? rollout : "");
+  const getLinks = (write: StatusWrite) => (isRunning(write) ? params.links : noLinks);
+  const getState = (write: StatusWrite) => (isRunning(write) ? runningState[write.state] : getReplacedState(write));
   return {
-    slotOf: () => `deployment ${key}`,
+    getSlot: () => `deployment ${key}`,
     // The commit may have a newer deployment by now, or its deployment may have been closed.
-    isAbout: (shown, write) => (shown.rollout ?? "") === rolloutOf(write),
-    writesOnce: false,
-    contentOf: (write) =>
-      contentOf({ state: stateOf(write), description: write.description, rollout: rolloutOf(write), links: linksOf(write) }),
-    ask: (place, { sha }) => fetchShown(place, { sha, marked }),
-    async write(place, write, { id: known }) {
+    matches: (shown, write) => (shown.rollout ?? "") === getRollout(write),
+    isSingleRequest: false,
+    getContent: (write) =>
+      toMarkContent({
+        state: getState(write),
+        description: write.description,
+        rollout: getRollout(write),
+        links: getLinks(write),
+      }),
+    read: (github, { sha }) => fetchCurrentMark(github, { sha, params }),
+    async write(github, write, { id: existingId }) {
       // Create no deployment only to mark it as replaced. But a commit that ran before a failure is still deployed, and needs
       // one.
-      if (known === 0 && !isRunning(write) && write.hasRun !== true) return 0;
-      const state = stateOf(write);
-      const id = known === 0 ? await begin(place, write, { ...marked, rollout: rolloutOf(write) }) : known;
-      if (state === "success") await retireFormer(place, { id, environment, key }, write.worth);
-      await addStatus(place, { id, state, description: write.description, links: linksOf(write) }, write.worth);
+      if (existingId === 0 && !isRunning(write) && write.hasRun !== true) return 0;
+      const state = getState(write);
+      const id = existingId === 0 ? await createDeployment(github, write, { ...params, rollout: getRollout(write) }) : existingId;
+      if (state === "success") await deactivatePrevious(github, { id, environment, key }, write.worth);
+      await addStatus(github, { id, state, description: write.description, links: getLinks(write) }, write.worth);
       return id;
     },
   };
@@ -140,9 +147,9 @@ const runningState: Readonly<Record<StatusWrite["state"], State>> = {
 /**
  * The state for a commit that is not running. If it was deployed with a later commit or rolled back, it is inactive, not failed.
  */
-function formerState({ state, over, hasRun = false }: StatusWrite): State {
+function getReplacedState({ state, overwrites, hasRun = false }: StatusWrite): State {
   if (hasRun) return "success";
-  return state === "success" || over === "anything" ? "inactive" : runningState[state];
+  return state === "success" || overwrites === "anything" ? "inactive" : runningState[state];
 }
 
 interface DeploymentText {
@@ -160,7 +167,7 @@ const markStates: Readonly<Record<string, StatusWrite["state"]>> = {
   inactive: "failure",
 };
 
-function contentOf({ state, description, rollout, links }: DeploymentText): MarkContent {
+function toMarkContent({ state, description, rollout, links }: DeploymentText): MarkContent {
   return {
     state: markStates[state] ?? "pending",
     rollout,
@@ -168,19 +175,22 @@ function contentOf({ state, description, rollout, links }: DeploymentText): Mark
   };
 }
 
-const justBegun = { state: "in_progress", description: "", ...noLinks };
+const initialStatus = { state: "in_progress", description: "", ...noLinks };
 
 /** Finds this stream's newest deployment of the commit. For the running commit, it must belong to this rollout. */
-async function fetchShown(place: Access, { sha, marked }: { sha: string; marked: Marked }): Promise<Shown> {
-  const isRunning = sha === marked.running;
-  const found = await findDeployment(place, { sha }, (payload) => {
-    return payload.stream === marked.key && (!isRunning || payload.rollout === marked.rollout);
+async function fetchCurrentMark(
+  github: GitHubContext,
+  { sha, params }: { sha: string; params: DeploymentParams },
+): Promise<ShownMark> {
+  const isRunning = sha === params.running;
+  const found = await findDeployment(github, { sha }, (payload) => {
+    return payload.stream === params.key && (!isRunning || payload.rollout === params.rollout);
   });
-  if (found === null) return nothingShown;
+  if (found === null) return noMark;
   // A deployment without a status counts as in progress.
-  const { state, description, environment_url = "", log_url = "" } = (await newestStatus(place, found)) ?? justBegun;
+  const { state, description, environment_url = "", log_url = "" } = (await fetchNewestStatus(github, found)) ?? initialStatus;
   const links = isRunning ? { environment_url, log_url } : noLinks;
-  return { id: found, ...contentOf({ state, description, links, rollout: isRunning ? marked.rollout : "" }) };
+  return { id: found, ...toMarkContent({ state, description, links, rollout: isRunning ? params.rollout : "" }) };
 }
 
 /** What we keep in a deployment to find it again. */
@@ -194,49 +204,61 @@ interface Query {
   readonly environment?: string;
 }
 
-async function findDeployment(place: Access, query: Query, isOurs: (payload: Payload) => boolean): Promise<number | null> {
-  for await (const id of deploymentsOf(place, query, isOurs)) return id;
+async function findDeployment(
+  github: GitHubContext,
+  query: Query,
+  isOurs: (payload: Payload) => boolean,
+): Promise<number | null> {
+  for await (const id of listDeployments(github, query, isOurs)) return id;
   return null;
 }
 
 /** Newest first. */
-async function* deploymentsOf(place: Access, query: Query, isOurs: (payload: Payload) => boolean): AsyncGenerator<number> {
-  const deployments = pagedList(limits.statusPagesMax, async (paging) => {
-    const { data } = await place.octokit.rest.repos.listDeployments({ ...parametersOf(place), ...query, task, ...paging });
+async function* listDeployments(
+  github: GitHubContext,
+  query: Query,
+  isOurs: (payload: Payload) => boolean,
+): AsyncGenerator<number> {
+  const deployments = paginate(limits.statusPagesMax, async (paging) => {
+    const { data } = await github.octokit.rest.repos.listDeployments({ ...getRepoParams(github), ...query, task, ...paging });
     return data;
   });
   for await (const { id, payload } of deployments)
-    if (isOurs(objectOf(typeof payload === "string" ? parseJson(payload) : payload))) yield id;
+    if (isOurs(toObject(typeof payload === "string" ? parseJson(payload) : payload))) yield id;
 }
 
-async function newestStatus(place: Access, id: number) {
-  const { data } = await place.octokit.rest.repos.listDeploymentStatuses({
-    ...parametersOf(place),
+async function fetchNewestStatus(github: GitHubContext, id: number) {
+  const { data } = await github.octokit.rest.repos.listDeploymentStatuses({
+    ...getRepoParams(github),
     deployment_id: id,
     per_page: 1,
   });
-  return wholeList(data)[0] ?? null;
+  return requireCompleteList(data)[0] ?? null;
 }
 
 /** Creates a deployment. First closes an earlier deployment of the same commit that is still in progress. */
-async function begin(place: Access, write: { sha: string; worth: Worth }, marked: Marked): Promise<number> {
-  const { key, rollout, epoch } = marked;
+async function createDeployment(
+  github: GitHubContext,
+  write: { sha: string; worth: WritePriority },
+  params: DeploymentParams,
+): Promise<number> {
+  const { key, rollout, epoch } = params;
   const isEarlier = (payload: Payload) => payload.stream === key && payload.rollout !== rollout;
-  const earlier = epoch > 0 ? await findDeployment(place, { sha: write.sha }, isEarlier) : null;
-  if (earlier !== null && ((await newestStatus(place, earlier))?.state ?? "in_progress") === "in_progress")
-    await addStatus(place, { id: earlier, state: "inactive", description: "" }, write.worth);
-  const { production, transient } = marked.config;
-  const { data } = await place.octokit.rest.repos.createDeployment({
-    ...parametersOf(place),
+  const earlier = epoch > 0 ? await findDeployment(github, { sha: write.sha }, isEarlier) : null;
+  if (earlier !== null && ((await fetchNewestStatus(github, earlier))?.state ?? "in_progress") === "in_progress")
+    await addStatus(github, { id: earlier, state: "inactive", description: "" }, write.worth);
+  const { production, transient } = params.config;
+  const { data } = await github.octokit.rest.repos.createDeployment({
+    ...getRepoParams(github),
     ref: write.sha,
     task,
     auto_merge: false,
     required_contexts: [],
-    environment: marked.environment,
+    environment: params.environment,
     ...(production !== null && { production_environment: production }),
     ...(transient && { transient_environment: true }),
     payload: { stream: key, rollout },
-    headers: worth(write.worth),
+    headers: toPriorityHeaders(write.worth),
   });
   if (!("id" in data)) throw new Error("GitHub returned a deployment without an ID");
   return data.id;
@@ -246,39 +268,44 @@ async function begin(place: Access, write: { sha: string; worth: Worth }, marked
  * Marks this stream's previous deployment as inactive. Searches the environment's few deployments first, then all: the
  * environment may have a new name, because its template was changed or names a branch.
  */
-async function retireFormer(
-  place: Access,
+async function deactivatePrevious(
+  github: GitHubContext,
   { id, environment, key }: { id: number; environment: string; key: string },
-  priority: Worth,
+  priority: WritePriority,
 ): Promise<void> {
-  const former = (await findFormer(place, { environment }, { id, key })) ?? (await findFormer(place, {}, { id, key }));
-  if (former !== null) await addStatus(place, { id: former, state: "inactive", description: "" }, priority);
+  const previous =
+    (await findPreviousSuccess(github, { environment }, { id, key })) ?? (await findPreviousSuccess(github, {}, { id, key }));
+  if (previous !== null) await addStatus(github, { id: previous, state: "inactive", description: "" }, priority);
 }
 
 /** Finds the last successful deployment before `id`. Unsuccessful deployments may lie between them. */
-async function findFormer(place: Access, query: Query, { id, key }: { id: number; key: string }): Promise<number | null> {
-  let looks = 0;
-  for await (const former of deploymentsOf(place, query, (payload) => payload.stream === key)) {
-    if (former === id) continue;
-    if ((await newestStatus(place, former))?.state === "success") return former;
-    looks += 1;
-    if (looks >= formerDeploymentsMax) break;
+async function findPreviousSuccess(
+  github: GitHubContext,
+  query: Query,
+  { id, key }: { id: number; key: string },
+): Promise<number | null> {
+  let checked = 0;
+  for await (const previous of listDeployments(github, query, (payload) => payload.stream === key)) {
+    if (previous === id) continue;
+    if ((await fetchNewestStatus(github, previous))?.state === "success") return previous;
+    checked += 1;
+    if (checked >= previousDeploymentsMax) break;
   }
   return null;
 }
 
 async function addStatus(
-  place: Access,
+  github: GitHubContext,
   { id, state, description, links = noLinks }: { id: number; state: State; description: string; links?: Links },
-  priority: Worth,
+  priority: WritePriority,
 ): Promise<void> {
-  await place.octokit.rest.repos.createDeploymentStatus({
-    ...parametersOf(place),
+  await github.octokit.rest.repos.createDeploymentStatus({
+    ...getRepoParams(github),
     deployment_id: id,
     state,
     description,
     ...Object.fromEntries(Object.entries(links).filter(([, url]) => url !== "")),
     auto_inactive: false,
-    headers: worth(priority),
+    headers: toPriorityHeaders(priority),
   });
 }

@@ -1,8 +1,8 @@
 import type { RestEndpointMethodTypes } from "@octokit/rest";
 import type { FileDiff } from "../../ports/git-host.ts";
-import { hunksOf, isWithinLimits, nullIfOversized } from "../shared/file-diffs.ts";
-import { type Access, parametersOf } from "./access.ts";
-import { wholeList } from "./whole-list.ts";
+import { extractHunks, isWithinDiffLimits, nullIfOversized } from "../shared/file-diffs.ts";
+import { type GitHubContext, getRepoParams } from "./context.ts";
+import { requireCompleteList } from "./pagination.ts";
 
 type Entry = NonNullable<RestEndpointMethodTypes["repos"]["getCommit"]["response"]["data"]["files"]>[number];
 
@@ -13,29 +13,29 @@ const emptyBlobs = new Set([
 ]);
 
 /** GitHub cuts the list at 3,000 files, which is beyond our own limit (github-facts §1.6). */
-export async function gitHubDiff(access: Access, ref: string): Promise<readonly FileDiff[] | null> {
+export async function fetchGitHubDiff(github: GitHubContext, ref: string): Promise<readonly FileDiff[] | null> {
   const files: FileDiff[] = [];
   for (let page = 1; ; page += 1) {
     // Without `per_page` a page has 300 files; with it, at most 100.
-    const asked = { ...parametersOf(access), ref, ...(page > 1 && { page }) };
-    const answer = await access.octokit.rest.repos.getCommit(asked).catch(nullIfOversized);
-    if (answer === null) return null;
-    wholeList(answer.data.parents);
-    const { files: entries } = answer.data;
+    const params = { ...getRepoParams(github), ref, ...(page > 1 && { page }) };
+    const response = await github.octokit.rest.repos.getCommit(params).catch(nullIfOversized);
+    if (response === null) return null;
+    requireCompleteList(response.data.parents);
+    const { files: entries } = response.data;
     if (entries === undefined) return null;
-    files.push(...entries.map(fileOf));
-    if (!isWithinLimits(files)) return null;
-    if (answer.headers.link?.includes('rel="next"') !== true) return files;
+    files.push(...entries.map(toFileDiff));
+    if (!isWithinDiffLimits(files)) return null;
+    if (response.headers.link?.includes('rel="next"') !== true) return files;
     if (entries.length === 0) return null;
   }
 }
 
-function fileOf(entry: Entry): FileDiff {
+function toFileDiff(entry: Entry): FileDiff {
   const { filename: path, previous_filename, status, patch } = entry;
   // The patch of a copy is against another file, so it lacks most of what was added.
   if (status === "copied") return { path, oldPath: path, patch: null };
   const oldPath = previous_filename ?? path;
-  if (patch) return { path, oldPath, patch: hunksOf(patch) };
+  if (patch) return { path, oldPath, patch: extractHunks(patch) };
   return { path, oldPath, patch: hasNoLines(entry) ? "" : null };
 }
 

@@ -1,16 +1,16 @@
-import { errorText, isNeverSent, unsentFailure } from "../shared/unanswered.ts";
+import { formatHostError, isNeverSent, classifyUnsentError } from "../shared/request-errors.ts";
 import { limits } from "../../core/limits.ts";
-import { type GraphqlError, hasRateLimitError } from "./complaint.ts";
-import { noRoomHeader } from "./paced-fetch.ts";
-import { type AnswerHeaders, restUntil } from "./rest-until.ts";
+import { type GraphqlError, hasRateLimitError } from "./rate-limit-response.ts";
+import { overBudgetHeader } from "./throttled-fetch.ts";
+import { type ResponseHeaders, getRateLimitEndMs } from "./rate-limit-end.ts";
 import type { HostFailure } from "../../ports/git-host.ts";
 
 /** The fields of Octokit's RequestError and GraphqlResponseError. */
 interface OctokitError {
   readonly status?: unknown;
-  readonly response?: { readonly headers?: AnswerHeaders };
+  readonly response?: { readonly headers?: ResponseHeaders };
   /** Set in a GraphqlResponseError, whose HTTP status is 200. */
-  readonly headers?: AnswerHeaders;
+  readonly headers?: ResponseHeaders;
   readonly errors?: readonly GraphqlError[];
 }
 
@@ -18,52 +18,56 @@ const trustRemedy =
   "Set the CA in github.tls.caSecretRef next to apiUrl, or in NODE_EXTRA_CA_CERTS for the default GitHub server";
 
 /** Classifies the error of an Octokit request. `now` is when the error was seen, in milliseconds. */
-export function gitHubFailure(error: unknown, now: number): HostFailure {
-  const unsent = unsentFailure(error, { title: "GitHub", trustRemedy }, now);
+export function classifyGitHubError(error: unknown, now: number): HostFailure {
+  const unsent = classifyUnsentError(error, { title: "GitHub", trustRemedy }, now);
   if (unsent !== null) return unsent;
   const { status, response, headers, errors } = (error ?? {}) as OctokitError;
-  if (Array.isArray(errors) && typeof status !== "number") return graphqlFailure(error, { errors, headers: headers ?? {} }, now);
-  const answered = response?.headers ?? {};
+  if (Array.isArray(errors) && typeof status !== "number")
+    return classifyGraphqlError(error, { errors, headers: headers ?? {} }, now);
+  const responseHeaders = response?.headers ?? {};
   if (typeof status !== "number" || status >= 500) {
     const reason =
-      typeof status === "number" && response !== undefined ? `GitHub ${status}: ${errorText(error)}` : errorText(error);
+      typeof status === "number" && response !== undefined
+        ? `GitHub ${status}: ${formatHostError(error)}`
+        : formatHostError(error);
     // Wait even after our own timeout: connecting may have been slow, and GitHub counts from when the request arrived.
     return { kind: "lost", mayHaveArrived: !isNeverSent(error), settledMs: now + limits.unknownOutcomeMs, reason };
   }
-  const reason = `GitHub ${status}: ${errorText(error)}`;
-  const untilMs = restUntil({ status, headers: answered, reason }, now);
+  const reason = `GitHub ${status}: ${formatHostError(error)}`;
+  const untilMs = getRateLimitEndMs({ status, headers: responseHeaders, reason }, now);
   return untilMs > 0
-    ? { kind: "limited", untilMs, ...(answered[noRoomHeader] !== undefined && { hasNoRoom: true }), reason }
-    : { kind: "refused", status, ...extentOf(status, reason), reason: withRemedy(reason, { status, answered }) };
+    ? { kind: "limited", untilMs, ...(responseHeaders[overBudgetHeader] !== undefined && { isOverBudget: true }), reason }
+    : { kind: "refused", status, ...getRejectionScope(status, reason), reason: addRemedy(reason, { status, responseHeaders }) };
 }
 
 /** Only GitHub's text tells these refusals from others with the same status (github-facts §1.1, §1.4). */
-function extentOf(status: number, reason: string): Pick<Extract<HostFailure, { kind: "refused" }>, "only"> {
+function getRejectionScope(status: number, reason: string): Pick<Extract<HostFailure, { kind: "refused" }>, "only"> {
   if (status === 422 && /no commit found|no ref found/i.test(reason)) return { only: "unknownCommit" };
   if (status === 422 && /maximum number of statuses/i.test(reason)) return { only: "fullCommit" };
   return status === 403 && /\blocked\b/i.test(reason) ? { only: "lockedConversation" } : {};
 }
 
 /** GraphQL answers 200 and says in the body what went wrong, a used-up limit included (github-facts §1.7). */
-function graphqlFailure(
+function classifyGraphqlError(
   error: unknown,
-  { errors, headers }: { errors: NonNullable<OctokitError["errors"]>; headers: AnswerHeaders },
+  { errors, headers }: { errors: NonNullable<OctokitError["errors"]>; headers: ResponseHeaders },
   now: number,
 ): HostFailure {
-  const reason = `GitHub GraphQL API: ${errorText(error)}`;
+  const reason = `GitHub GraphQL API: ${formatHostError(error)}`;
   const types = new Set(errors.map((it) => it.type));
-  if (hasRateLimitError(errors)) return { kind: "limited", untilMs: restUntil({ status: 429, headers, reason }, now), reason };
-  if (types.has("FORBIDDEN") || types.has("INSUFFICIENT_SCOPES")) return refusedQuery(403, { reason, headers });
-  if (types.has("NOT_FOUND")) return refusedQuery(404, { reason, headers });
+  if (hasRateLimitError(errors))
+    return { kind: "limited", untilMs: getRateLimitEndMs({ status: 429, headers, reason }, now), reason };
+  if (types.has("FORBIDDEN") || types.has("INSUFFICIENT_SCOPES")) return toRejectedQuery(403, { reason, headers });
+  if (types.has("NOT_FOUND")) return toRejectedQuery(404, { reason, headers });
   return { kind: "lost", mayHaveArrived: true, settledMs: now, reason };
 }
 
-function refusedQuery(status: number, { reason, headers }: { reason: string; headers: AnswerHeaders }): HostFailure {
-  return { kind: "refused", status, reason: withRemedy(reason, { status, answered: headers }) };
+function toRejectedQuery(status: number, { reason, headers }: { reason: string; headers: ResponseHeaders }): HostFailure {
+  return { kind: "refused", status, reason: addRemedy(reason, { status, responseHeaders: headers }) };
 }
 
-function withRemedy(reason: string, { status, answered }: { status: number; answered: AnswerHeaders }): string {
-  const needed = answered["x-accepted-github-permissions"];
+function addRemedy(reason: string, { status, responseHeaders }: { status: number; responseHeaders: ResponseHeaders }): string {
+  const needed = responseHeaders["x-accepted-github-permissions"];
   if (status === 401) return `${reason}. Check the GitHub App's private key and ID, or the token`;
   if (status === 403 && /not accessible by/i.test(reason)) {
     return typeof needed === "string" && needed !== ""

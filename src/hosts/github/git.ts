@@ -1,33 +1,34 @@
-import { parentsFirst } from "../../core/git/parents-first.ts";
+import { sortParentsFirst } from "../../core/git/parents-first.ts";
 import { hosts } from "../../core/destination/hosts.ts";
-import { forgetOldest } from "../../core/git/forget-oldest.ts";
-import { repositoryKey } from "../../core/git/parse-repository.ts";
+import { evictOldest } from "../../core/git/evict-oldest.ts";
+import { getRepositoryKey } from "../../core/git/parse-repository.ts";
 import { limits } from "../../core/limits.ts";
 import type { Comparison, HostGit } from "../../ports/git-host.ts";
-import { type Access, parametersOf } from "./access.ts";
-import { commitRange, hasNoCommonAncestor, nodesOf } from "./commit-range.ts";
-import { gitHubDiff } from "./diff.ts";
-import { routine } from "./paced-fetch.ts";
-import { describe, mergedPullRequest, openPullRequests } from "./pull-requests.ts";
-import { forgetful } from "../shared/commit-by-commit.ts";
-import { statusOf } from "./status-of.ts";
+import { type GitHubContext, getRepoParams } from "./context.ts";
+import { fetchCommitRange, hasNoCommonAncestor, toCommitNodes } from "./commit-range.ts";
+import { fetchGitHubDiff } from "./diff.ts";
+import { routineQueryHeaders } from "./throttled-fetch.ts";
+import { describeGitHubCommits, fetchMergedPullRequest, fetchOpenPullRequests } from "./pull-requests.ts";
+import { noCache } from "../shared/commit-by-commit.ts";
+import { getOctokitStatus } from "./error-status.ts";
 
-/** The last head of each branch, with its ETag: a 304 costs nothing of the rate limit. Bounded by `limits.inquiriesMax`. */
-export type KnownHeads = Map<string, { readonly etag: string; readonly sha: string }>;
+/** The last head of each branch, with its ETag: a 304 costs nothing of the rate limit. Bounded by `limits.gitQueriesMax`. */
+export type BranchHeadCache = Map<string, { readonly etag: string; readonly sha: string }>;
 
-export function gitOnGitHub(access: Access, heads: KnownHeads, recall = forgetful): HostGit {
-  const { octokit } = access;
+export function createGitHubGit(github: GitHubContext, heads: BranchHeadCache, cached = noCache): HostGit {
+  const { octokit } = github;
   return {
     numberPrefix: hosts.github.numberPrefix,
-    relation: (base, head) => compare(access, `${base}...${head}`),
-    branchHead: (branch, options) => branchHead(access, { branch, ...options }, heads),
-    defaultBranch: async () => (await octokit.rest.repos.get(parametersOf(access))).data.default_branch,
-    range: async (base, head) => parentsFirst(await recall(`range ${base} ${head}`, () => commitRange(access, base, head))),
-    remembering: (next) => gitOnGitHub(access, heads, next),
-    describe: (commits, branch) => describe(access, commits, branch),
-    openPullRequests: (branch) => openPullRequests(access, branch),
-    mergedPullRequest: (number) => mergedPullRequest(access, number),
-    diff: (sha) => gitHubDiff(access, sha),
+    relation: (base, head) => compareCommits(github, `${base}...${head}`),
+    branchHead: (branch, options) => fetchBranchHead(github, { branch, ...options }, heads),
+    defaultBranch: async () => (await octokit.rest.repos.get(getRepoParams(github))).data.default_branch,
+    range: async (base, head) =>
+      sortParentsFirst(await cached(`range ${base} ${head}`, () => fetchCommitRange(github, base, head))),
+    withCache: (next) => createGitHubGit(github, heads, next),
+    describe: (commits, branch) => describeGitHubCommits(github, commits, branch),
+    openPullRequests: (branch) => fetchOpenPullRequests(github, branch),
+    mergedPullRequest: (number) => fetchMergedPullRequest(github, number),
+    diff: (sha) => fetchGitHubDiff(github, sha),
   };
 }
 
@@ -39,49 +40,53 @@ const relations = new Map([
 ] as const);
 
 /** One commit a page: only the status is wanted, and page 2 leaves out the files' patches (github-facts §1.6). */
-async function compare(access: Access, basehead: string): Promise<Comparison> {
+async function compareCommits(github: GitHubContext, basehead: string): Promise<Comparison> {
   try {
-    const { data } = await access.octokit.rest.repos.compareCommitsWithBasehead({
-      ...parametersOf(access),
+    const { data } = await github.octokit.rest.repos.compareCommitsWithBasehead({
+      ...getRepoParams(github),
       basehead,
       per_page: 1,
       page: 2,
     });
     const relation = relations.get(data.status);
     if (relation === undefined) throw new Error("GitHub's comparison was truncated, or the server is not a GitHub server");
-    return { relation, commits: nodesOf([data.base_commit, data.merge_base_commit, ...data.commits]) };
+    return { relation, commits: toCommitNodes([data.base_commit, data.merge_base_commit, ...data.commits]) };
   } catch (error) {
     if (hasNoCommonAncestor(error)) return { relation: "diverged", commits: [] };
     throw error;
   }
 }
 
-async function branchHead(
-  access: Access,
+async function fetchBranchHead(
+  github: GitHubContext,
   { branch, isRoutine = false }: { branch: string; isRoutine?: boolean },
-  heads: KnownHeads,
+  heads: BranchHeadCache,
 ): Promise<string> {
-  const key = `${repositoryKey(access.repository)} ${branch}`;
-  const known = heads.get(key);
+  const key = `${getRepositoryKey(github.repository)} ${branch}`;
+  const cachedHead = heads.get(key);
   try {
-    const { data, headers } = await access.octokit.request("GET /repos/{owner}/{repo}/commits/{ref}", {
-      ...parametersOf(access),
+    const { data, headers } = await github.octokit.request("GET /repos/{owner}/{repo}/commits/{ref}", {
+      ...getRepoParams(github),
       ref: `heads/${branch}`,
-      headers: { accept: "application/vnd.github.sha", ...(known && { "if-none-match": known.etag }), ...(isRoutine && routine) },
+      headers: {
+        accept: "application/vnd.github.sha",
+        ...(cachedHead && { "if-none-match": cachedHead.etag }),
+        ...(isRoutine && routineQueryHeaders),
+      },
     });
-    const sha = shaOf(data);
+    const sha = parseSha(data);
     heads.delete(key);
     if (headers.etag) heads.set(key, { etag: headers.etag, sha });
-    forgetOldest(heads, limits.inquiriesMax);
+    evictOldest(heads, limits.gitQueriesMax);
     return sha;
   } catch (error) {
-    if (known !== undefined && statusOf(error) === 304) return known.sha;
+    if (cachedHead !== undefined && getOctokitStatus(error) === 304) return cachedHead.sha;
     throw error;
   }
 }
 
 /** The body of `application/vnd.github.sha`: the SHA alone. An older GHES may answer the whole commit. */
-function shaOf(data: unknown): string {
+function parseSha(data: unknown): string {
   const text = data instanceof ArrayBuffer ? new TextDecoder().decode(data) : data;
   const sha = typeof text === "string" ? text.trim() : (text as { sha?: unknown } | null)?.sha;
   if (typeof sha !== "string" || !/^[0-9a-f]{40,64}$/.test(sha)) throw new Error("GitHub's response is not a commit SHA");

@@ -1,33 +1,33 @@
 import type { GitHost, HostedRepository } from "../../ports/git-host.ts";
-import { type Access, parametersOf } from "./access.ts";
+import { type GitHubContext, getRepoParams } from "./context.ts";
 import type { GitHubClients } from "./clients.ts";
-import { gitHubComments } from "./comments.ts";
-import { gitHubFailure } from "./failure.ts";
-import { gitOnGitHub, type KnownHeads } from "./git.ts";
-import { gitHubStatuses } from "./statuses.ts";
+import { createGitHubComments } from "./comments.ts";
+import { classifyGitHubError } from "./failure.ts";
+import { createGitHubGit, type BranchHeadCache } from "./git.ts";
+import { createGitHubStatuses } from "./statuses.ts";
 
-/** The destinations that only GitHub has use `Access` beside the port. */
-export type GitHubRepository = HostedRepository & Access;
+/** The destinations that only GitHub has use `GitHubContext` beside the port. */
+export type GitHubRepository = HostedRepository & GitHubContext;
 
-export function gitHubHost(
+export function createGitHubHost(
   connect: (signal: AbortSignal) => Promise<GitHubClients>,
-  heads: KnownHeads = new Map(),
+  heads: BranchHeadCache = new Map(),
 ): GitHost<GitHubRepository> {
   return {
     title: "GitHub",
     // An App is often installed on only some of the repositories that Fleet deploys.
     expectsAccess: false,
-    failureOf: gitHubFailure,
+    classifyError: classifyGitHubError,
     async open(repository, signal) {
       const clients = await connect(signal);
       const octokit = await clients.forRepository(repository, signal);
-      const access = { octokit, repository, signal, login: () => clients.botLogin(repository, signal) };
+      const github = { octokit, repository, signal, login: () => clients.botLogin(repository, signal) };
       return {
-        ...access,
-        check: async () => void (await octokit.rest.repos.get(parametersOf(access))),
-        git: gitOnGitHub(access, heads),
-        statuses: gitHubStatuses(access),
-        comments: gitHubComments(access),
+        ...github,
+        check: async () => void (await octokit.rest.repos.get(getRepoParams(github))),
+        git: createGitHubGit(github, heads),
+        statuses: createGitHubStatuses(github),
+        comments: createGitHubComments(github),
       };
     },
   };

@@ -2,13 +2,13 @@ import type { Probot } from "probot";
 import { parseRepository } from "../../core/git/parse-repository.ts";
 import type { CommitNode, Repository } from "../../core/git/relation.ts";
 import { limits } from "../../core/limits.ts";
-import { cut } from "../../core/text/cut.ts";
-import { oneLine } from "../../core/text/one-line.ts";
+import { truncate } from "../../core/text/truncate.ts";
+import { toOneLine } from "../../core/text/one-line.ts";
 import type { Log } from "../../telemetry/log.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
 
 /** Ids of handled webhooks that are remembered; GitHub redelivers on request only. */
-const hooksRememberedMax = 10_000;
+const handledHooksMax = 10_000;
 
 export interface HookHandlers {
   readonly log: Log;
@@ -20,7 +20,7 @@ export interface HookHandlers {
   /** A user asked to re-run the checks on a commit. If this rejects, the webhook is not handled yet. */
   readonly onRerequested?: (repository: Repository, sha: string) => Promise<void> | void;
   /** True while this replica holds the Lease. Absent for commands that need no webhooks. */
-  readonly isWorking?: () => boolean;
+  readonly isLeader?: () => boolean;
 }
 
 /**
@@ -29,47 +29,47 @@ export interface HookHandlers {
  */
 export function listenToHooks(
   probot: Probot,
-  { log, metrics, onPushed, onInstalled, onRerequested = () => {}, isWorking = () => true }: HookHandlers,
+  { log, metrics, onPushed, onInstalled, onRerequested = () => {}, isLeader = () => true }: HookHandlers,
 ): void {
   const handled = new Set<string>();
   /** Records the id only after success, because a redelivery of a failed webhook has the same id (github-facts §1.9). */
-  const once = async (id: string, handle: () => Promise<void> | void) => {
+  const handleOnce = async (id: string, handle: () => Promise<void> | void) => {
     if (handled.has(id)) return;
     await handle();
     handled.add(id);
     const [oldest] = handled;
-    if (handled.size > hooksRememberedMax && oldest !== undefined) handled.delete(oldest);
+    if (handled.size > handledHooksMax && oldest !== undefined) handled.delete(oldest);
   };
   probot.onAny(({ name }) => metrics.count("signalman_hooks_total", { event: name, outcome: "taken" }));
   probot.on("push", async ({ id, payload }) => {
     const repository = parseRepository(payload.repository.clone_url);
     if (repository === null || payload.forced) return;
-    const commits = chain(payload);
-    if (commits.length > 0) await once(id, () => onPushed(repository, commits));
+    const commits = getPushedCommits(payload);
+    if (commits.length > 0) await handleOnce(id, () => onPushed(repository, commits));
   });
   const rerun = async (id: string, { clone_url }: { clone_url: string }, sha: string) => {
     const repository = parseRepository(clone_url);
     // A standby writes nothing. It leaves the click to the next poll, which may be its own after a failover.
-    if (repository !== null && isWorking()) await once(id, () => onRerequested(repository, sha));
+    if (repository !== null && isLeader()) await handleOnce(id, () => onRerequested(repository, sha));
   };
   probot.on("check_run.rerequested", ({ id, payload }) => rerun(id, payload.repository, payload.check_run.head_sha));
   probot.on("check_suite.rerequested", ({ id, payload }) => rerun(id, payload.repository, payload.check_suite.head_sha));
   probot.on(["installation", "installation_repositories"], async ({ id, name }) => {
-    await once(id, () => {
+    await handleOnce(id, () => {
       log.info({ hook: name }, "installations changed");
       onInstalled();
     });
   });
   probot.onError((error) => {
     metrics.count("signalman_hooks_total", { event: "error", outcome: "failed" });
-    log.warn({ reasons: reasonsOf(error) }, "a GitHub webhook was rejected or could not be handled");
+    log.warn({ reasons: getErrorMessages(error) }, "a GitHub webhook was rejected or could not be handled");
   });
 }
 
 /** Only the errors' messages, because the errors contain the whole request body, which is untrusted. */
-function reasonsOf(error: Error): readonly string[] {
+function getErrorMessages(error: Error): readonly string[] {
   const errors = error instanceof AggregateError ? (error.errors as readonly Error[]) : [error];
-  return errors.slice(0, 3).map((it) => cut(oneLine(it.message), limits.hostReasonMax));
+  return errors.slice(0, 3).map((it) => truncate(toOneLine(it.message), limits.hostReasonMax));
 }
 
 interface Push {
@@ -82,7 +82,7 @@ interface Push {
  * A push lists commits without their parents. With several commits the parents are unknown, because of merges. A single commit
  * that was not force-pushed is certainly a child of the previous head, because all its ancestors were already there.
  */
-function chain({ before, after, commits }: Push): readonly CommitNode[] {
+function getPushedCommits({ before, after, commits }: Push): readonly CommitNode[] {
   const [only] = commits;
   const isNewBranch = /^0+$/.test(before);
   return commits.length === 1 && only?.id === after && !isNewBranch ? [{ sha: after, parents: [before] }] : [];

@@ -1,15 +1,15 @@
 import type { Octokit } from "@octokit/rest";
 import type { Clock } from "../../clock/clock.ts";
 import { pause } from "../../clock/pause.ts";
-import { listOf, objectOf } from "../../core/fleet/raw-value.ts";
+import { toArray, toObject } from "../../core/fleet/raw-value.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
-import { gitHubFailure } from "./failure.ts";
+import { classifyGitHubError } from "./failure.ts";
 import { newOctokit } from "./new-octokit.ts";
 
 /** A token lasts an hour. It is replaced earlier, because a write may wait for its turn after it got the token. */
-const tokenUsedMs = 3_300_000;
+const tokenRefreshMs = 3_300_000;
 /** Some of GitHub's servers learn of a token seconds after it was made, and refuse it until then (github-facts §2.1). */
-const tokenNewMs = 10_000;
+const tokenPropagationMs = 10_000;
 
 export interface InstallationClientOptions {
   readonly clock: Clock;
@@ -29,22 +29,22 @@ interface Token {
  * A client that acts as one installation of an App. It keeps the token itself: Octokit shares a token request among all Apps of
  * the process whose installations have the same number, also if they are on different servers.
  */
-export async function installationClient(options: InstallationClientOptions): Promise<Octokit> {
+export async function createInstallationClient(options: InstallationClientOptions): Promise<Octokit> {
   const { clock } = options;
-  const tokens = new Tokens(options);
+  const tokens = new TokenCache(options);
   const octokit = await newOctokit(options);
   octokit.hook.wrap("request", async (request, endpoint) => {
     const signal = endpoint.request?.signal ?? new AbortController().signal;
     for (let tries = 1; ; tries += 1) {
       const token = await tokens.get();
-      const isNew = clock.now() - token.createdMs < tokenNewMs;
+      const isNew = clock.now() - token.createdMs < tokenPropagationMs;
       endpoint.headers.authorization = `token ${token.value}`;
       // A refused request had no effect, so it can be sent again.
       try {
         const response = await request(endpoint);
         if (!isNew || !isForbiddenQuery(response.data)) return response;
       } catch (error) {
-        const status = refusalOf(error, clock.now());
+        const status = getDeniedStatus(error, clock.now());
         if (status === 401 && !isNew && tries === 1) {
           // The token was revoked before its hour was over.
           tokens.discard(token);
@@ -60,7 +60,7 @@ export async function installationClient(options: InstallationClientOptions): Pr
 }
 
 /** The token of one installation. Requests that need one at the same time share one request for it. */
-class Tokens {
+class TokenCache {
   readonly #options: InstallationClientOptions;
   #token: Token | null = null;
   #creating: Promise<Token> | null = null;
@@ -70,7 +70,7 @@ class Tokens {
   }
 
   async get(): Promise<Token> {
-    if (this.#token !== null && this.#options.clock.now() - this.#token.createdMs < tokenUsedMs) return this.#token;
+    if (this.#token !== null && this.#options.clock.now() - this.#token.createdMs < tokenRefreshMs) return this.#token;
     this.#creating ??= this.#create().finally(() => (this.#creating = null));
     return await this.#creating;
   }
@@ -87,12 +87,12 @@ class Tokens {
 }
 
 /** The status of a refusal that may concern the token; 0 for any other error, such as a rate limit or a locked conversation. */
-function refusalOf(error: unknown, now: number): number {
-  const failure = gitHubFailure(error, now);
+function getDeniedStatus(error: unknown, now: number): number {
+  const failure = classifyGitHubError(error, now);
   return failure.kind === "refused" && failure.only === undefined ? failure.status : 0;
 }
 
 /** GraphQL refuses with the status 200. */
 function isForbiddenQuery(data: unknown): boolean {
-  return listOf(objectOf(data)["errors"]).some((it) => objectOf(it)["type"] === "FORBIDDEN");
+  return toArray(toObject(data)["errors"]).some((it) => toObject(it)["type"] === "FORBIDDEN");
 }

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
 import { sampleSettings } from "../../../test/support/samples/settings.ts";
-import { hooksFetchedMs, hookMissedMs } from "./missed-hooks.ts";
+import { hookPollMs, hookMaxAgeMs } from "./missed-hooks.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { createLog } from "../../telemetry/log.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
@@ -66,7 +66,7 @@ async function started(deliveries: readonly ReturnType<typeof delivery>[], isWor
       step(`read ${guid}`);
       return Response.json({ request: { payload: { action, repository, [event]: { head_sha: guid } } } });
     },
-    isWorking: () => isWorking,
+    isLeader: () => isWorking,
     onPushed: () => {},
     onInstalled: () => {},
     onRerequested: async (_, sha) => step(`write ${sha}`),
@@ -74,8 +74,8 @@ async function started(deliveries: readonly ReturnType<typeof delivery>[], isWor
   const wakeAt = vi.spyOn(clock, "wakeAt");
   /** Returns the steps that succeeded. A poll has ended when it plans the next one. */
   const poll = async () => {
-    clock.moveTo(clock.now() + hooksFetchedMs);
-    await vi.waitUntil(() => wakeAt.mock.lastCall?.[0] === clock.now() + hooksFetchedMs, { timeout: patienceMs, interval: 5 });
+    clock.moveTo(clock.now() + hookPollMs);
+    await vi.waitUntil(() => wakeAt.mock.lastCall?.[0] === clock.now() + hookPollMs, { timeout: patienceMs, interval: 5 });
     return steps.splice(0);
   };
   const pollFor = async (minutes: number) => {
@@ -91,14 +91,14 @@ test('"Re-run" requests are found by polling: each once, oldest first, and only 
     delivery("b", 1_000, { event: "check_suite" }),
     delivery("a", 60_000),
     ...others(1, 60_000),
-    delivery("old", 2 * hookMissedMs),
+    delivery("old", 2 * hookMaxAgeMs),
   ]);
   expect(await poll()).toEqual(["page 1", "read a", "write a", "read b", "write b"]);
   expect(await poll()).toEqual(["page 1"]);
 });
 
 test("the first poll follows the cursor back for an hour, and the next only to the poll before", async () => {
-  const { poll } = await started([...others(250, 600_000), delivery("a", 900_000), ...others(300, 2 * hookMissedMs)]);
+  const { poll } = await started([...others(250, 600_000), delivery("a", 900_000), ...others(300, 2 * hookMaxAgeMs)]);
   expect(await poll()).toEqual(["page 1", "page 2", "page 3", "read a", "write a"]);
   expect(await poll()).toEqual(["page 1"]);
 });

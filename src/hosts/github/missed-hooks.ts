@@ -1,18 +1,18 @@
 import type { Probot } from "probot";
 import type { Clock } from "../../clock/clock.ts";
-import type { PossibleReruns } from "./possible-reruns.ts";
-import { wholeList } from "./whole-list.ts";
+import type { RerunSupport } from "./rerun-support.ts";
+import { requireCompleteList } from "./pagination.ts";
 
-/** GitHub is asked this often for missed hooks. Hooks older than `hookMissedMs` are no longer useful. */
-export const hooksFetchedMs = 60_000;
-export const hookMissedMs = 3_600_000;
+/** GitHub is asked this often for missed hooks. Hooks older than `hookMaxAgeMs` are no longer useful. */
+export const hookPollMs = 60_000;
+export const hookMaxAgeMs = 3_600_000;
 
 interface MissedHooksOptions {
   readonly probot: Probot;
   readonly clock: Clock;
-  readonly reruns: PossibleReruns;
+  readonly reruns: RerunSupport;
   /** False if another replica holds the Lease. That replica polls instead. */
-  readonly isWorking: () => boolean;
+  readonly isLeader: () => boolean;
   readonly onProblem: (error: unknown) => void;
 }
 
@@ -29,42 +29,42 @@ const pagesMax = 100;
  * retry webhooks (github-facts §1.9), many clusters block them, and a standby may have received them. Each webhook of the last
  * hour is tried at every poll until it is handled. After a restart some are handled again, which only repeats the same write.
  */
-export function fetchMissedHooks({ probot, clock, reruns, isWorking, onProblem }: MissedHooksOptions): void {
+export function pollMissedHooks({ probot, clock, reruns, isLeader, onProblem }: MissedHooksOptions): void {
   /** The clicks of the last hour, by the id of their event. */
   const clicks = new Map<string, { readonly delivery: HookDelivery; isHandled: boolean }>();
   /** When the last poll began that could read all of its pages. */
   let listedMs = -Infinity;
   const list = async (app: App) => {
-    const beganMs = clock.now();
-    for await (const delivery of deliveriesSince(app, Math.max(beganMs - hookMissedMs, listedMs - overlapMs))) {
+    const startedMs = clock.now();
+    for await (const delivery of listDeliveriesSince(app, Math.max(startedMs - hookMaxAgeMs, listedMs - overlapMs))) {
       if (isRerun(delivery) && !clicks.has(delivery.guid)) clicks.set(delivery.guid, { delivery, isHandled: false });
     }
-    listedMs = beganMs;
+    listedMs = startedMs;
   };
   const handle = async (app: App, { id, guid, event }: HookDelivery) => {
     const { data } = await app.rest.apps.getWebhookDelivery({ delivery_id: id });
     await probot.receive({ id: guid, name: event, payload: data.request.payload } as Parameters<Probot["receive"]>[0]);
   };
-  const look = async () => {
+  const poll = async () => {
     const app = await probot.auth();
     await reruns.refresh(probot).catch(onProblem);
     try {
       if (reruns.isPossible) await list(app);
     } catch (error) {
-      reruns.takeListError(error);
+      reruns.handleListError(error);
       onProblem(error);
     }
     for (const [guid, click] of [...clicks].toReversed()) {
-      if (clock.now() - Date.parse(click.delivery.delivered_at) >= hookMissedMs) clicks.delete(guid);
+      if (clock.now() - Date.parse(click.delivery.delivered_at) >= hookMaxAgeMs) clicks.delete(guid);
       else if (!click.isHandled) await handle(app, click.delivery).then(() => (click.isHandled = true), onProblem);
     }
   };
-  const wakeLater = () => {
-    clock.wakeAt(clock.now() + hooksFetchedMs, () => {
-      void (isWorking() ? look().catch(onProblem) : Promise.resolve()).then(wakeLater);
+  const schedulePoll = () => {
+    clock.wakeAt(clock.now() + hookPollMs, () => {
+      void (isLeader() ? poll().catch(onProblem) : Promise.resolve()).then(schedulePoll);
     });
   };
-  wakeLater();
+  schedulePoll();
 }
 
 function isRerun({ event, action }: HookDelivery): boolean {
@@ -72,10 +72,10 @@ function isRerun({ event, action }: HookDelivery): boolean {
 }
 
 /** The App's deliveries, newest first, to the end of the page that reaches back to `sinceMs`. */
-async function* deliveriesSince(app: App, sinceMs: number): AsyncGenerator<HookDelivery> {
+async function* listDeliveriesSince(app: App, sinceMs: number): AsyncGenerator<HookDelivery> {
   let pages = 0;
   for await (const { data } of app.paginate.iterator(app.rest.apps.listWebhookDeliveries, { per_page: 100 })) {
-    yield* wholeList(data);
+    yield* requireCompleteList(data);
     pages += 1;
     if (pages === pagesMax || Date.parse(data.at(-1)?.delivered_at ?? "") < sinceMs) return;
   }

@@ -24,7 +24,7 @@ test("a new installation is found without a webhook by polling one repository a 
     ...own,
     clock,
     fetch,
-    onMissing: (it) => missing.miss(it),
+    onMissing: (it) => missing.recordMiss(it),
   });
   const missing = new MissingInstallations({
     clock,

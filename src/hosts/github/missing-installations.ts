@@ -1,10 +1,10 @@
-import { repositoryKey } from "../../core/git/parse-repository.ts";
+import { getRepositoryKey } from "../../core/git/parse-repository.ts";
 import type { Repository } from "../../core/git/relation.ts";
 import { limits } from "../../core/limits.ts";
 import type { Clock } from "../../clock/clock.ts";
 
 /** A repository without the App is checked again this often, which costs 60 of GitHub's 5,000 requests an hour. */
-const installationAskedMs = 60_000;
+const installationPollMs = 60_000;
 
 export interface MissingInstallationsOptions {
   readonly clock: Clock;
@@ -22,30 +22,30 @@ export class MissingInstallations {
   readonly #options: MissingInstallationsOptions;
   /**
    * By repository key, with the time of the last miss. A waiting message causes a new miss within an hour. At most
-   * `limits.installationsKnownMax`.
+   * `limits.cachedInstallationsMax`.
    */
   readonly #missed = new Map<string, { readonly repository: Repository; readonly missedMs: number }>();
-  #isWaking = false;
+  #isScheduled = false;
 
   constructor(options: MissingInstallationsOptions) {
     this.#options = options;
   }
 
-  miss(repository: Repository): void {
-    const key = repositoryKey(repository);
-    if (!this.#missed.has(key) && this.#missed.size >= limits.installationsKnownMax) return;
+  recordMiss(repository: Repository): void {
+    const key = getRepositoryKey(repository);
+    if (!this.#missed.has(key) && this.#missed.size >= limits.cachedInstallationsMax) return;
     this.#missed.set(key, { repository, missedMs: this.#options.clock.now() });
-    this.#wakeLater();
+    this.#schedulePoll();
   }
 
-  #wakeLater(): void {
-    if (this.#isWaking || this.#missed.size === 0) return;
-    this.#isWaking = true;
+  #schedulePoll(): void {
+    if (this.#isScheduled || this.#missed.size === 0) return;
+    this.#isScheduled = true;
     const { clock } = this.#options;
-    clock.wakeAt(clock.now() + installationAskedMs, () => void this.#look());
+    clock.wakeAt(clock.now() + installationPollMs, () => void this.#poll());
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { clock, find, onFound } = this.#options;
     const [next] = this.#missed;
     if (next !== undefined) {
@@ -61,7 +61,7 @@ export class MissingInstallations {
       } else if (!this.#missed.has(key) && clock.now() - missedMs < 2 * limits.parkedMs)
         this.#missed.set(key, { repository, missedMs });
     }
-    this.#isWaking = false;
-    this.#wakeLater();
+    this.#isScheduled = false;
+    this.#schedulePoll();
   }
 }

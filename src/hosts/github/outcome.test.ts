@@ -2,13 +2,13 @@ import { Octokit } from "@octokit/rest";
 import nock from "nock";
 import { createServer, type AddressInfo } from "node:net";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { Outcome } from "../../core/delivery/stream/outcome.ts";
+import type { SendOutcome } from "../../core/delivery/stream/outcome.ts";
 import { limits } from "../../core/limits.ts";
-import { secondaryLimitMs } from "./rest-until.ts";
+import { secondaryLimitMs } from "./rate-limit-end.ts";
 import { NotInstalledError } from "../shared/not-installed-error.ts";
-import { hostOutcome } from "../../destinations/host-outcome.ts";
-import { silent } from "./new-octokit.ts";
-import { gitHubFailure } from "./failure.ts";
+import { toHostOutcome } from "../../destinations/host-outcome.ts";
+import { silentOctokitLog } from "./new-octokit.ts";
+import { classifyGitHubError } from "./failure.ts";
 
 const now = Date.UTC(2026, 10, 23, 12, 0, 0);
 const status = { owner: "acme", repo: "shop", sha: "a".repeat(40), state: "success" } as const;
@@ -20,16 +20,16 @@ afterEach(() => {
   nock.activate();
 });
 
-async function outcomeOf(request: Promise<unknown>, isWrite: boolean): Promise<Outcome> {
+async function outcomeOf(request: Promise<unknown>, isWrite: boolean): Promise<SendOutcome> {
   try {
     await request;
   } catch (error) {
-    return hostOutcome(gitHubFailure(error, now), { isWrite });
+    return toHostOutcome(classifyGitHubError(error, now), { isWrite });
   }
   throw new Error("the request succeeded");
 }
 
-const octokit = (options: ConstructorParameters<typeof Octokit>[0] = {}) => new Octokit({ log: silent, ...options });
+const octokit = (options: ConstructorParameters<typeof Octokit>[0] = {}) => new Octokit({ log: silentOctokitLog, ...options });
 const write = async () => await outcomeOf(octokit().rest.repos.createCommitStatus(status), true);
 const read = async () => await outcomeOf(octokit().rest.repos.get({ owner: "acme", repo: "shop" }), false);
 const answerWrite = (code: number, body: object | string, headers: Record<string, string> = {}) =>
@@ -159,7 +159,7 @@ describe("a failure that a retry cannot fix is parked, with the remedy", () => {
 
   test("without an installation", () => {
     const error = new NotInstalledError("Install it there");
-    expect(hostOutcome(gitHubFailure(error, now), { isWrite: true })).toEqual({
+    expect(toHostOutcome(classifyGitHubError(error, now), { isWrite: true })).toEqual({
       kind: "park",
       code: "NotInstalled",
       reason: "Install it there",

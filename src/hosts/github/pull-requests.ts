@@ -1,13 +1,13 @@
-import { isFullSha } from "../../core/git/copies.ts";
+import { isFullSha } from "../../core/git/cherry-pick-trailers.ts";
 import type { CommitNode, PullRequest } from "../../core/git/relation.ts";
-import { peopleOf } from "../shared/people.ts";
-import type { Access } from "./access.ts";
-import { countedFor } from "./paced-fetch.ts";
+import { getAuthorFields } from "../shared/people.ts";
+import type { GitHubContext } from "./context.ts";
+import { toOwnerHeaders } from "./throttled-fetch.ts";
 import type { FoundCommit } from "../../ports/git-host.ts";
-import { type MergedRequest, withPullRequests } from "../shared/merged-request.ts";
+import { type MergedRequest, assignPullRequests } from "../shared/merged-request.ts";
 
 /** One node of `associatedPullRequests`. */
-interface Node {
+interface PullRequestNode {
   readonly number: number;
   readonly title: string;
   readonly url: string;
@@ -20,15 +20,15 @@ interface Node {
   readonly headRefOid: string;
   /** null if the account is gone. */
   readonly author: { readonly __typename?: string; readonly login: string } | null;
-  readonly mergedBy?: Node["author"];
+  readonly mergedBy?: PullRequestNode["author"];
 }
 
-interface Answer {
+interface CommitsResponse {
   readonly nameWithOwner: string;
-  readonly recent?: { readonly nodes: readonly (Node | null)[] };
+  readonly recent?: { readonly nodes: readonly (PullRequestNode | null)[] };
   readonly [commit: `c${number}`]: {
     readonly oid?: string;
-    readonly associatedPullRequests?: { readonly nodes: readonly (Node | null)[] };
+    readonly associatedPullRequests?: { readonly nodes: readonly (PullRequestNode | null)[] };
     readonly message?: string;
     readonly parents?: { readonly nodes: readonly { readonly oid: string }[] };
     readonly author?: { readonly name: string | null; readonly user?: { readonly login: string } | null } | null;
@@ -37,43 +37,47 @@ interface Answer {
 
 /** 50 commits with five pull requests each cost one point of GitHub's limit (github-facts §1.5). */
 const commitsInQuery = 50;
-const fields =
+const pullRequestFields =
   "number title url merged mergedAt mergeCommit{oid} baseRefName headRefName baseRepository{nameWithOwner} headRefOid author{__typename login} mergedBy{__typename login}";
 
 /** Adds the message and the pull request to each commit that GitHub knows. */
-export async function describe(access: Access, commits: readonly CommitNode[], branch: string): Promise<readonly FoundCommit[]> {
+export async function describeGitHubCommits(
+  github: GitHubContext,
+  commits: readonly CommitNode[],
+  branch: string,
+): Promise<readonly FoundCommit[]> {
   const found = [];
   const valid = commits.filter(({ sha }) => /^[0-9a-f]{7,64}$/.test(sha));
   // For a commit of the default branch, GitHub promises only the pull request that introduced it, and no promotion.
-  const promotions = `recent:pullRequests(baseRefName:${JSON.stringify(branch)},states:[MERGED],orderBy:{field:UPDATED_AT,direction:DESC},first:20){nodes{${fields}}}`;
-  let recent: readonly (Node | null)[] = [];
+  const promotions = `recent:pullRequests(baseRefName:${JSON.stringify(branch)},states:[MERGED],orderBy:{field:UPDATED_AT,direction:DESC},first:20){nodes{${pullRequestFields}}}`;
+  let recent: readonly (PullRequestNode | null)[] = [];
   for (let start = 0; start < valid.length; start += commitsInQuery) {
     const batch = valid.slice(start, start + commitsInQuery);
     const objects = batch.map(
       ({ sha }, index) =>
-        `c${index}:object(${isFullSha(sha) ? "oid" : "expression"}:"${sha}"){... on Commit{oid message author{name user{login}} parents(first:8){nodes{oid}} associatedPullRequests(first:5){nodes{${fields}}}}}`,
+        `c${index}:object(${isFullSha(sha) ? "oid" : "expression"}:"${sha}"){... on Commit{oid message author{name user{login}} parents(first:8){nodes{oid}} associatedPullRequests(first:5){nodes{${pullRequestFields}}}}}`,
     );
     if (start === 0 && branch !== "") objects.push(promotions);
-    const answer = await query<Answer>(access, `nameWithOwner ${objects.join(" ")}`);
-    recent = answer?.recent?.nodes ?? recent;
+    const response = await queryRepository<CommitsResponse>(github, `nameWithOwner ${objects.join(" ")}`);
+    recent = response?.recent?.nodes ?? recent;
     for (const [index, node] of batch.entries()) {
-      const commit = answer?.[`c${index}`];
+      const commit = response?.[`c${index}`];
       if (!commit) continue;
       const sha = commit.oid ?? node.sha;
-      const ending = recent.filter((it) => (it?.mergeCommit?.oid ?? it?.headRefOid) === sha);
+      const endingHere = recent.filter((it) => (it?.mergeCommit?.oid ?? it?.headRefOid) === sha);
       // GitHub also "associates" a commit with open pull requests, and with those of forks.
-      const requests = [...(commit.associatedPullRequests?.nodes ?? []), ...ending].flatMap((it) =>
-        it?.merged && it.baseRepository?.nameWithOwner === answer.nameWithOwner ? [toMerged(it, sha)] : [],
+      const requests = [...(commit.associatedPullRequests?.nodes ?? []), ...endingHere].flatMap((it) =>
+        it?.merged && it.baseRepository?.nameWithOwner === response.nameWithOwner ? [toMergedRequest(it, sha)] : [],
       );
       const parents = commit.parents?.nodes.map((it) => it.oid) ?? node.parents;
       const { name, user } = commit.author ?? {};
       found.push({ sha, parents, message: commit.message ?? "", author: name ?? "", login: user?.login, requests });
     }
   }
-  return await withOwnCommits(access, withPullRequests(found, branch));
+  return await addBranchCommits(github, assignPullRequests(found, branch));
 }
 
-interface OwnCommits {
+interface BranchCommitsResponse {
   readonly commits: {
     readonly nodes: readonly ({
       readonly commit: {
@@ -89,21 +93,21 @@ interface OwnCommits {
 const pullRequestsInQuery = 20;
 
 /** Adds the commits of the branch to each commit with which a squash or a rebase ended. */
-async function withOwnCommits(access: Access, commits: readonly FoundCommit[]): Promise<readonly FoundCommit[]> {
-  const numberOf = ({ sha, parents, pullRequest }: FoundCommit) =>
+async function addBranchCommits(github: GitHubContext, commits: readonly FoundCommit[]): Promise<readonly FoundCommit[]> {
+  const getNumbers = ({ sha, parents, pullRequest }: FoundCommit) =>
     parents.length === 1 && pullRequest?.mergeCommit === sha && pullRequest.headSha !== sha ? [pullRequest.number] : [];
-  const numbers = commits.flatMap(numberOf);
-  const answers: Record<string, OwnCommits | null> = {};
+  const numbers = commits.flatMap(getNumbers);
+  const responses: Record<string, BranchCommitsResponse | null> = {};
   for (let start = 0; start < numbers.length; start += pullRequestsInQuery) {
     const selections = numbers
       .slice(start, start + pullRequestsInQuery)
       .map(
         (it) => `p${it}:pullRequest(number:${it}){commits(last:100){nodes{commit{oid message parents(first:2){nodes{oid}}}}}}`,
       );
-    Object.assign(answers, await query(access, selections.join(" ")));
+    Object.assign(responses, await queryRepository(github, selections.join(" ")));
   }
   return commits.map((it) => {
-    const ownCommits = answers[`p${numberOf(it).join("")}`]?.commits.nodes.flatMap((node) =>
+    const ownCommits = responses[`p${getNumbers(it).join("")}`]?.commits.nodes.flatMap((node) =>
       node
         ? [{ sha: node.commit.oid, message: node.commit.message, parents: node.commit.parents.nodes.map(({ oid }) => oid) }]
         : [],
@@ -112,10 +116,13 @@ async function withOwnCommits(access: Access, commits: readonly FoundCommit[]): 
   });
 }
 
-export async function mergedPullRequest(access: Access, number: number): Promise<PullRequest | null> {
+export async function fetchMergedPullRequest(github: GitHubContext, number: number): Promise<PullRequest | null> {
   try {
-    const answer = await query<{ pullRequest: Node | null }>(access, `pullRequest(number:${number}){${fields}}`);
-    const node = answer?.pullRequest;
+    const response = await queryRepository<{ pullRequest: PullRequestNode | null }>(
+      github,
+      `pullRequest(number:${number}){${pullRequestFields}}`,
+    );
+    const node = response?.pullRequest;
     return node?.merged && node.mergeCommit ? toPullRequest(node, node.mergeCommit.oid) : null;
   } catch (error) {
     // The number can be that of an issue, or of nothing at all.
@@ -124,23 +131,28 @@ export async function mergedPullRequest(access: Access, number: number): Promise
   }
 }
 
-export async function openPullRequests(access: Access, branch: string): Promise<readonly PullRequest[]> {
-  const answer = await query<{ pullRequests: { nodes: readonly (Node & { isCrossRepository: boolean })[] } }>(
-    access,
-    `pullRequests(headRefName:${JSON.stringify(branch)},states:[OPEN],first:100){nodes{${fields} isCrossRepository}}`,
+export async function fetchOpenPullRequests(github: GitHubContext, branch: string): Promise<readonly PullRequest[]> {
+  const response = await queryRepository<{
+    pullRequests: { nodes: readonly (PullRequestNode & { isCrossRepository: boolean })[] };
+  }>(
+    github,
+    `pullRequests(headRefName:${JSON.stringify(branch)},states:[OPEN],first:100){nodes{${pullRequestFields} isCrossRepository}}`,
   );
-  return (answer?.pullRequests.nodes ?? []).filter((it) => !it.isCrossRepository).map((it) => toPullRequest(it, it.headRefOid));
+  return (response?.pullRequests.nodes ?? []).filter((it) => !it.isCrossRepository).map((it) => toPullRequest(it, it.headRefOid));
 }
 
-async function query<Found>({ octokit, repository: { owner, name }, signal }: Access, selection: string): Promise<Found | null> {
-  const answer = await octokit.graphql<{ repository: Found | null }>(
+async function queryRepository<Found>(
+  { octokit, repository: { owner, name }, signal }: GitHubContext,
+  selection: string,
+): Promise<Found | null> {
+  const response = await octokit.graphql<{ repository: Found | null }>(
     `query($owner:String!,$name:String!){repository(owner:$owner,name:$name){${selection}}}`,
-    { owner, name, headers: countedFor(owner), request: { signal } },
+    { owner, name, headers: toOwnerHeaders(owner), request: { signal } },
   );
-  return answer.repository;
+  return response.repository;
 }
 
-function toMerged(node: Node, sha: string): MergedRequest {
+function toMergedRequest(node: PullRequestNode, sha: string): MergedRequest {
   return {
     pullRequest: toPullRequest(node, sha),
     mergedMs: Date.parse(node.mergedAt ?? "") || 0,
@@ -149,14 +161,14 @@ function toMerged(node: Node, sha: string): MergedRequest {
   };
 }
 
-function toPullRequest(node: Node, sha: string): PullRequest {
-  const accountOf = (it: Node["mergedBy"]) => ({ login: it?.login, isApp: it?.["__typename"] === "Bot" });
+function toPullRequest(node: PullRequestNode, sha: string): PullRequest {
+  const toAccount = (it: PullRequestNode["mergedBy"]) => ({ login: it?.login, isApp: it?.["__typename"] === "Bot" });
   return {
     number: node.number,
     mergeCommit: node.mergeCommit?.oid ?? sha,
     headSha: node.headRefOid,
     title: node.title,
     url: node.url,
-    ...peopleOf(accountOf(node.author), accountOf(node.mergedBy)),
+    ...getAuthorFields(toAccount(node.author), toAccount(node.mergedBy)),
   };
 }

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { gitHubUnderTest, type GitHubUnderTest, shopParameters } from "../../../simulator/faces/github-api-under-test.ts";
 import { acmeShop as repository, neverAborted as signal } from "../../../test/modules/github/destination-under-test.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
-import { paceOf, pacedFetch } from "./paced-fetch.ts";
+import { getThrottleConfig, createThrottledFetch } from "./throttled-fetch.ts";
 import { GitReader } from "../git-reader.ts";
 import { TokenClients } from "./token-clients.ts";
 import { onlyGitHub } from "../../../test/modules/github/host-of.ts";
@@ -24,8 +24,12 @@ const minuteMs = 60_000;
 /** Connects with Signalman's own clients and a user's token. `base` is the API path of a GHES. */
 async function connect(base = ""): Promise<{ octokit: Octokit; host: GitReader }> {
   const baseUrl = `${github.url}${base}`;
-  const clients = new TokenClients({ token: "ada-token", baseUrl, fetch: pacedFetch({ clock, fetch, pace: paceOf(baseUrl) }) });
-  const host = new GitReader({ hostOf: onlyGitHub(async () => clients), clock });
+  const clients = new TokenClients({
+    token: "ada-token",
+    baseUrl,
+    fetch: createThrottledFetch({ clock, fetch, throttle: getThrottleConfig(baseUrl) }),
+  });
+  const host = new GitReader({ getHost: onlyGitHub(async () => clients), clock });
   return { octokit: await clients.forRepository(), host };
 }
 

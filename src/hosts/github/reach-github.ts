@@ -1,6 +1,6 @@
 import { limits } from "../../core/limits.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
-import { gitHubFailure } from "./failure.ts";
+import { classifyGitHubError } from "./failure.ts";
 import { newOctokit } from "./new-octokit.ts";
 
 /** The way to GitHub's API for requests that need no credentials. */
@@ -11,14 +11,14 @@ export interface AnonymousAccess {
 }
 
 /** Rejects if GitHub's API does not answer. A refusal counts as an answer: an Enterprise Server may refuse anonymous users. */
-export async function reachGitHub(access: AnonymousAccess, stopped: AbortSignal): Promise<void> {
+export async function checkGitHubReachable(access: AnonymousAccess, stopped: AbortSignal): Promise<void> {
   const octokit = await newOctokit({ baseUrl: access.apiUrl, fetch: access.fetch });
   const signal = AbortSignal.any([stopped, AbortSignal.timeout(limits.gitHubRequestMs)]);
   try {
     await octokit.rest.rateLimit.get({ request: { signal } });
   } catch (error) {
     stopped.throwIfAborted();
-    const { kind, reason } = gitHubFailure(error, access.now());
+    const { kind, reason } = classifyGitHubError(error, access.now());
     if (kind !== "lost") return;
     const remedy = "Check HTTPS_PROXY and NO_PROXY, and GHE_HOST if you use GitHub Enterprise";
     throw new Error(`${access.apiUrl} is unreachable: ${reason}. ${remedy}`, { cause: error });

@@ -6,8 +6,8 @@ import {
   type DestinationUnderTest,
 } from "../../../test/modules/github/destination-under-test.ts";
 import { eventTypes } from "../../core/event-schema/event-types.ts";
-import { sampleMessage } from "../../core/message/sample-message.ts";
-import { repositoryDispatch } from "./repository-dispatch.ts";
+import { createSampleMessage } from "../../core/message/sample-message.ts";
+import { dispatchDestination } from "./repository-dispatch.ts";
 
 let under: DestinationUnderTest;
 beforeEach(async () => {
@@ -19,19 +19,19 @@ afterEach(async () => {
 });
 
 const config = { type: "repositoryDispatch", eventType: "fleet" } as const;
-const apply = (message = sampleMessage("GitRepoReady")) =>
-  repositoryDispatch.apply(attemptOf(config, message), under.io(), neverAborted);
+const apply = (message = createSampleMessage("GitRepoReady")) =>
+  dispatchDestination.apply(attemptOf(config, message), under.io(), neverAborted);
 
 test("wakes a workflow with the event as its payload, and the message's id", async () => {
   expect(await apply()).toEqual({ kind: "delivered" });
   const [{ eventType, payload } = { eventType: "", payload: {} }] = under.github.shop.dispatches;
   expect(eventType).toBe("fleet");
   expect(Object.keys(payload)).toEqual(["id", "type", "timestamp", "stream", "sequence", "data"]);
-  expect(payload).toMatchObject({ id: sampleMessage("GitRepoReady").id, type: "GitRepoReady" });
+  expect(payload).toMatchObject({ id: createSampleMessage("GitRepoReady").id, type: "GitRepoReady" });
 });
 
 test.each(eventTypes)("the payload of %s has no more properties than GitHub takes", async (event) => {
-  expect(await apply(sampleMessage(event))).toEqual({ kind: "delivered" });
+  expect(await apply(createSampleMessage(event))).toEqual({ kind: "delivered" });
 });
 
 test("an answer that was lost is not known to have arrived: it is sent again under the same id", async () => {

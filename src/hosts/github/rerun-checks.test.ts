@@ -1,16 +1,22 @@
 import { expect, test } from "vitest";
 import { acmeShop, attemptOf, destinationUnderTest, neverAborted } from "../../../test/modules/github/destination-under-test.ts";
-import { sampleMessage } from "../../core/message/sample-message.ts";
+import { createSampleMessage } from "../../core/message/sample-message.ts";
 import { hostKinds } from "../../core/destination/kinds.ts";
-import { checkRun } from "./check-run.ts";
+import { checkRunDestination } from "./check-run.ts";
 import { rerunChecks } from "./rerun-checks.ts";
 
 test('"Re-run" writes our check runs as they are, in place, and nobody else\'s', async () => {
   const under = await destinationUnderTest({ asApp: true });
   const { github } = under;
   const sha = github.first;
-  const message = sampleMessage("GitRepoFailed", { commit: sha, epoch: 0, pullRequests: [], createdMs: github.world.now() });
-  const report = async () => await checkRun.apply(attemptOf(hostKinds.checkRun.config({}), message), under.io(), neverAborted);
+  const message = createSampleMessage("GitRepoFailed", {
+    commit: sha,
+    epoch: 0,
+    pullRequests: [],
+    createdMs: github.world.now(),
+  });
+  const report = async () =>
+    await checkRunDestination.apply(attemptOf(hostKinds.checkRun.config({}), message), under.io(), neverAborted);
   await report();
   const before = github.shop.checkRuns.list(sha);
   await rerunChecks({ repository: acmeShop, sha }, under.io(), neverAborted);

@@ -1,9 +1,9 @@
 import type { Repository } from "../../core/git/relation.ts";
-import { parametersOf } from "./access.ts";
-import { checkRunsOfApp, checkSlot, type ListedRun } from "./check-run.ts";
-import { slotOn } from "../../destinations/commit-marks.ts";
+import { getRepoParams } from "./context.ts";
+import { listOwnCheckRuns, getCheckRunSlot, type ListedCheckRun } from "./check-run.ts";
+import { buildCommitSlot } from "../../destinations/commit-marks.ts";
 import type { DestinationIo } from "../../destinations/destination.ts";
-import { inSettledSlot } from "../../destinations/in-settled-slot.ts";
+import { withSettledSlot } from "../../destinations/settled-slot.ts";
 import type { GitHubRepository } from "./github-host.ts";
 
 /**
@@ -16,15 +16,15 @@ export async function rerunChecks(
   io: DestinationIo<GitHubRepository>,
   signal: AbortSignal,
 ): Promise<void> {
-  const place = await io.host.open(repository, signal);
-  for (const { name } of await checkRunsOfApp(place, { ref: sha })) {
-    const outcome = await inSettledSlot(io, slotOn({ repository, sha }, checkSlot(name, "")), async () => {
-      const [run] = await checkRunsOfApp(place, { ref: sha, check_name: name });
+  const github = await io.host.open(repository, signal);
+  for (const { name } of await listOwnCheckRuns(github, { ref: sha })) {
+    const outcome = await withSettledSlot(io, buildCommitSlot({ repository, sha }, getCheckRunSlot(name, "")), async () => {
+      const [run] = await listOwnCheckRuns(github, { ref: sha, check_name: name });
       if (run === undefined) return { kind: "delivered" };
-      await place.octokit.rest.checks.update({
-        ...parametersOf(place),
+      await github.octokit.rest.checks.update({
+        ...getRepoParams(github),
         check_run_id: run.id,
-        ...stateOf(run),
+        ...toStatusParams(run),
         output: { title: run.output.title ?? name, summary: run.output.summary ?? "" },
       });
       return { kind: "delivered" };
@@ -34,7 +34,7 @@ export async function rerunChecks(
 }
 
 /** Only GitHub may set `stale`, and a completed run cannot be reopened. So a stale run keeps its state until the rollout ends. */
-function stateOf({ conclusion }: ListedRun) {
+function toStatusParams({ conclusion }: ListedCheckRun) {
   if (conclusion === null) return { status: "in_progress" } as const;
   return conclusion === "stale" ? {} : ({ status: "completed", conclusion } as const);
 }

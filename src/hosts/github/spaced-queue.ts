@@ -1,4 +1,4 @@
-import { forgetOldest } from "../../core/git/forget-oldest.ts";
+import { evictOldest } from "../../core/git/evict-oldest.ts";
 import { limits } from "../../core/limits.ts";
 import { KeyedQueue } from "../../clock/keyed-queue.ts";
 import type { Clock } from "../../clock/clock.ts";
@@ -9,7 +9,7 @@ export class SpacedQueue {
   readonly #clock: Clock;
   readonly #gapMs: number;
   readonly #queue = new KeyedQueue();
-  /** Owner → when its last task ended. Above `limits.installationsKnownMax` the oldest is evicted; its pause is long over. */
+  /** Owner → when its last task ended. Above `limits.cachedInstallationsMax` the oldest is evicted; its pause is long over. */
   readonly #endedMs = new Map<string, number>();
 
   constructor({ clock, gapMs }: { clock: Clock; gapMs: number }) {
@@ -25,13 +25,13 @@ export class SpacedQueue {
       try {
         return await work();
       } finally {
-        this.#ended(owner);
+        this.#recordEnd(owner);
       }
     });
   }
 
   /** Waits until a turn of the owner has passed unused. It takes no place in the queue, so it delays no task. */
-  async unusedTurn({ owner, signal }: { owner: string; signal: AbortSignal }): Promise<void> {
+  async waitUntilIdle({ owner, signal }: { owner: string; signal: AbortSignal }): Promise<void> {
     while (!signal.aborted) {
       const ms = (this.#endedMs.get(owner) ?? -Infinity) + 2 * this.#gapMs - this.#clock.now();
       if (ms <= 0) return;
@@ -39,9 +39,9 @@ export class SpacedQueue {
     }
   }
 
-  #ended(owner: string): void {
+  #recordEnd(owner: string): void {
     this.#endedMs.delete(owner);
     this.#endedMs.set(owner, this.#clock.now());
-    forgetOldest(this.#endedMs, limits.installationsKnownMax);
+    evictOldest(this.#endedMs, limits.cachedInstallationsMax);
   }
 }

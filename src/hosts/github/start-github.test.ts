@@ -8,10 +8,10 @@ import type { CommitNode, Repository } from "../../core/git/relation.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import { type RunningServer, startServer } from "../../http/server.ts";
 import type { Settings } from "../../settings/settings.ts";
-import { Health } from "../../telemetry/health.ts";
+import { HealthProbes } from "../../telemetry/health.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
 import { GitReader } from "../git-reader.ts";
-import { type GitHub, hooksPath, startGitHub } from "./start-github.ts";
+import { type GitHubService, hooksPath, startGitHub } from "./start-github.ts";
 import { onlyGitHub } from "../../../test/modules/github/host-of.ts";
 
 let github: GitHubUnderTest;
@@ -34,7 +34,7 @@ const webhookSecret = "It's a Secret to Everybody";
 const log = pino({ level: "trace" }, { write: (line: string) => lines.push(line) });
 async function start(
   fields: Partial<Settings> = {},
-): Promise<GitHub & { readonly host: GitReader; readonly clock: VirtualClock }> {
+): Promise<GitHubService & { readonly host: GitReader; readonly clock: VirtualClock }> {
   const { app, privateKey } = github.world.installations;
   const settings = { appId: app.id, privateKey, webhookSecret, gitHubApiUrl: github.url, app: true, ...fields };
   const clock = new VirtualClock(0);
@@ -51,7 +51,7 @@ async function start(
     onPushed: (repository, commits) => pushed.push({ repository, commits }),
     onInstalled: () => (installed += 1),
   });
-  return { ...gitHub, clock, host: new GitReader({ hostOf: onlyGitHub(async () => gitHub.clients), clock, log }) };
+  return { ...gitHub, clock, host: new GitReader({ getHost: onlyGitHub(async () => gitHub.clients), clock, log }) };
 }
 
 const onGhes = { ...repository, host: "127.0.0.1" };
@@ -247,7 +247,7 @@ describe("GitHub's webhooks", () => {
       port: 0,
       opsPort: 0,
       hooks,
-      health: new Health([]),
+      health: new HealthProbes([]),
       metrics: await createMetrics(),
       log,
     };

@@ -1,34 +1,34 @@
 import type { Clock } from "../../clock/clock.ts";
-import { ownSite, siteOfApi } from "../../core/destination/hosts/github-site.ts";
-import type { Fetch, FetchTrusting } from "../../http/guarded-fetch.ts";
+import { getOwnGitHubUrls, getGitHubUrlsByApi } from "../../core/destination/hosts/github-urls.ts";
+import type { Fetch, GuardedFetchFactory } from "../../http/guarded-fetch.ts";
 import type { HookHandler } from "../../http/server.ts";
 import type { Settings } from "../../settings/settings.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
-import type { Connect, Connection } from "./account-clients.ts";
+import type { GitHubConnector, GitHubConnection } from "./account-clients.ts";
 import { AppClients } from "./app-clients.ts";
 import type { GitHubClients } from "./clients.ts";
 import { createProbot } from "./create-probot.ts";
-import { followedFetch } from "./followed-fetch.ts";
-import { gitHubFailure } from "./failure.ts";
-import { fetchMissedHooks } from "./missed-hooks.ts";
+import { followRenames } from "./follow-renames.ts";
+import { classifyGitHubError } from "./failure.ts";
+import { pollMissedHooks } from "./missed-hooks.ts";
 import type { HookHandlers } from "./hooks.ts";
 import { MissingInstallations } from "./missing-installations.ts";
-import { noClients } from "./no-clients.ts";
-import { onHosts } from "./one-host.ts";
-import { ownerOf, paceOf, type PacedFetchOptions, pacedFetch } from "./paced-fetch.ts";
-import { PossibleReruns } from "./possible-reruns.ts";
-import { ownPrivateKey } from "../../secrets/private-key.ts";
+import { noGitHubClients } from "./no-clients.ts";
+import { restrictToHosts } from "./allowed-hosts.ts";
+import { parseRepoOwner, getThrottleConfig, type ThrottledFetchOptions, createThrottledFetch } from "./throttled-fetch.ts";
+import { RerunSupport } from "./rerun-support.ts";
+import { loadOwnPrivateKey } from "../../secrets/private-key.ts";
 import { TokenClients } from "./token-clients.ts";
 import type { IsOwnHost } from "../../core/destination/account.ts";
-import { withSshHost } from "../../core/destination/host.ts";
+import { addSshHost } from "../../core/destination/host.ts";
 
-export interface GitHub {
+export interface GitHubService {
   /** Signalman's own. */
   readonly clients: GitHubClients;
   /** True for hosts whose repositories `clients` can write to. */
   readonly isOwnHost: IsOwnHost;
   /** For accounts that Notifications name. */
-  readonly connect: Connect;
+  readonly connect: GitHubConnector;
   /** null without the App's endpoint. */
   readonly hooks: HookHandler | null;
 }
@@ -40,72 +40,86 @@ export interface StartGitHubOptions extends HookHandlers {
   /** For the GitHub instance in the settings; the global fetch by default. */
   readonly fetch?: Fetch;
   /** For a GitHub instance that a Notification names. It may refuse addresses (http/client). */
-  readonly guardedFetch: FetchTrusting;
+  readonly guardedFetch: GuardedFetchFactory;
 }
 
 export const hooksPath = "/api/github/webhooks";
 
 /** Connects to GitHub as the settings say: by an App (Probot, loaded only then), by a token, or not at all. */
-export async function startGitHub(options: StartGitHubOptions): Promise<GitHub> {
+export async function startGitHub(options: StartGitHubOptions): Promise<GitHubService> {
   const { settings } = options;
-  const connect: Connect = (connection) => connectAs(connection, options);
-  const { hosts } = ownSite(settings);
+  const connect: GitHubConnector = (connection) => connectAccount(connection, options);
+  const { hosts } = getOwnGitHubUrls(settings);
   const isOwnHost = (host: string) => hosts.has(host);
   if (settings.appId !== 0) return { ...(await startApp(options)), isOwnHost, connect };
   const { gitHubToken: token } = settings;
-  if (token === "") return { clients: noClients, isOwnHost: () => false, connect, hooks: null };
+  if (token === "") return { clients: noGitHubClients, isOwnHost: () => false, connect, hooks: null };
   const own = { apiUrl: "", ca: null, credentials: { kind: "token", token }, name: "" } as const;
   return { clients: await connect(own), isOwnHost, connect, hooks: null };
 }
 
 /** The base URL, hosts and `fetch` of a connection. Each account is paced separately, because it has its own rate limits. */
-function wayTo(
-  { apiUrl, sshHost, ca, name, limited }: Omit<Connection, "credentials"> & Required<Pick<PacedFetchOptions, "limited">>,
+function createTransport(
+  {
+    apiUrl,
+    sshHost,
+    ca,
+    name,
+    limitScope,
+  }: Omit<GitHubConnection, "credentials"> & Required<Pick<ThrottledFetchOptions, "limitScope">>,
   options: StartGitHubOptions,
 ) {
   const { settings, clock, metrics, fetch = globalThis.fetch, guardedFetch } = options;
   const isOwn = apiUrl === "";
-  const { apiUrl: baseUrl, hosts } = isOwn ? ownSite(settings) : withSshHost(siteOfApi(apiUrl), sshHost);
-  const followed = followedFetch({ clock, fetch: isOwn ? fetch : guardedFetch(ca) });
+  const { apiUrl: baseUrl, hosts } = isOwn ? getOwnGitHubUrls(settings) : addSshHost(getGitHubUrlsByApi(apiUrl), sshHost);
+  const followingFetch = followRenames({ clock, fetch: isOwn ? fetch : guardedFetch(ca) });
   const onResponse = (response: Response) => countResponse(metrics, { response, name });
   return {
     baseUrl,
     hosts,
-    fetch: pacedFetch({ clock, fetch: followed, pace: paceOf(baseUrl), limited, onResponse }),
+    fetch: createThrottledFetch({ clock, fetch: followingFetch, throttle: getThrottleConfig(baseUrl), limitScope, onResponse }),
   };
 }
 
-async function connectAs({ credentials, ...connection }: Connection, options: StartGitHubOptions): Promise<GitHubClients> {
-  const limited = credentials.kind === "token" ? "token" : "owner";
-  const { baseUrl, hosts, fetch } = wayTo({ ...connection, limited }, options);
-  if (credentials.kind === "token") return onHosts(new TokenClients({ token: credentials.token, baseUrl, fetch }), hosts);
+async function connectAccount(
+  { credentials, ...connection }: GitHubConnection,
+  options: StartGitHubOptions,
+): Promise<GitHubClients> {
+  const limitScope = credentials.kind === "token" ? "token" : "owner";
+  const { baseUrl, hosts, fetch } = createTransport({ ...connection, limitScope }, options);
+  if (credentials.kind === "token") return restrictToHosts(new TokenClients({ token: credentials.token, baseUrl, fetch }), hosts);
   const { appId, privateKey } = credentials;
   const probot = await createProbot({ appId, privateKey, webhookSecret: "", baseUrl, fetch, log: options.log });
-  return onHosts(new AppClients(probot, { clock: options.clock, baseUrl, fetch }), hosts);
+  return restrictToHosts(new AppClients(probot, { clock: options.clock, baseUrl, fetch }), hosts);
 }
 
 function countResponse(metrics: Metrics, { response, name }: { response: Response; name: string }): void {
   const { status, headers, url } = response;
   metrics.count("signalman_github_requests_total", { status: `${Math.floor(status / 100)}xx` });
   const remaining = headers.get("x-ratelimit-remaining");
-  const owner = ownerOf(url);
+  const owner = parseRepoOwner(url);
   if (remaining === null || owner === null) return;
   const installation = name === "" ? owner : `${owner} as ${name}`;
   metrics.set("signalman_github_rate_remaining", { installation }, Number(remaining));
 }
 
 /** Signalman's own App, which may listen to GitHub's webhooks. */
-async function startApp(options: StartGitHubOptions): Promise<Pick<GitHub, "clients" | "hooks">> {
-  const { settings, log, clock, isWorking } = options;
+async function startApp(options: StartGitHubOptions): Promise<Pick<GitHubService, "clients" | "hooks">> {
+  const { settings, log, clock, isLeader } = options;
   const { appId, app, webhookSecret } = settings;
   // Without a secret, Probot would use its default secret, which is public.
   if (app && webhookSecret === "") throw new Error("WEBHOOK_SECRET is empty. Set it, or start with --no-app");
-  const { baseUrl, hosts, fetch } = wayTo({ apiUrl: "", ca: null, name: "", limited: "owner" }, options);
-  const probot = await createProbot({ appId, privateKey: ownPrivateKey(settings), webhookSecret, baseUrl, fetch, log });
-  const reruns = new PossibleReruns(clock);
-  const own = new AppClients(probot, { clock, baseUrl, fetch: reruns.watching(fetch), onMissing: (it) => missing.miss(it) });
+  const { baseUrl, hosts, fetch } = createTransport({ apiUrl: "", ca: null, name: "", limitScope: "owner" }, options);
+  const probot = await createProbot({ appId, privateKey: loadOwnPrivateKey(settings), webhookSecret, baseUrl, fetch, log });
+  const reruns = new RerunSupport(clock);
+  const own = new AppClients(probot, {
+    clock,
+    baseUrl,
+    fetch: reruns.wrapFetch(fetch),
+    onMissing: (it) => missing.recordMiss(it),
+  });
   const onInstalled = () => {
-    own.forget();
+    own.clear();
     options.onInstalled();
   };
   const missing = new MissingInstallations({
@@ -116,11 +130,11 @@ async function startApp(options: StartGitHubOptions): Promise<Pick<GitHub, "clie
   const { listenToHooks } = await import("./hooks.ts");
   listenToHooks(probot, { ...options, onInstalled });
   const onProblem = (error: unknown) =>
-    log.debug({ reason: gitHubFailure(error, clock.now()).reason }, "cannot read webhook deliveries from GitHub");
-  if (isWorking !== undefined) fetchMissedHooks({ probot, clock, reruns, isWorking, onProblem });
+    log.debug({ reason: classifyGitHubError(error, clock.now()).reason }, "cannot read webhook deliveries from GitHub");
+  if (isLeader !== undefined) pollMissedHooks({ probot, clock, reruns, isLeader, onProblem });
   const middleware = app ? await probot.getNodeMiddleware({ path: hooksPath }) : null;
   return {
-    clients: onHosts(own, hosts),
+    clients: restrictToHosts(own, hosts),
     hooks: middleware === null ? null : async (incoming, outgoing) => Boolean(await middleware(incoming, outgoing)),
   };
 }

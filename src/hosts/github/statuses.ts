@@ -1,15 +1,15 @@
 import { limits } from "../../core/limits.ts";
 import type { HostStatus, HostStatuses } from "../../ports/git-host.ts";
-import { type ListedStatus, listedStatuses } from "../shared/listed-statuses.ts";
-import { type Access, parametersOf } from "./access.ts";
-import { worth } from "./paced-fetch.ts";
-import { pagedList } from "./whole-list.ts";
+import { type ListedStatus, createStatusReaders } from "../shared/listed-statuses.ts";
+import { type GitHubContext, getRepoParams } from "./context.ts";
+import { toPriorityHeaders } from "./throttled-fetch.ts";
+import { paginate } from "./pagination.ts";
 
 /** Reads the combined status, which has only the newest status of each context. One context may hold a thousand. */
-export function gitHubStatuses(access: Access): HostStatuses {
-  async function* listed(sha: string): AsyncIterable<ListedStatus> {
-    const statuses = pagedList(limits.statusPagesMax, async (paging) => {
-      const { data } = await access.octokit.rest.repos.getCombinedStatusForRef({ ...parametersOf(access), ref: sha, ...paging });
+export function createGitHubStatuses(github: GitHubContext): HostStatuses {
+  async function* listStatuses(sha: string): AsyncIterable<ListedStatus> {
+    const statuses = paginate(limits.statusPagesMax, async (paging) => {
+      const { data } = await github.octokit.rest.repos.getCombinedStatusForRef({ ...getRepoParams(github), ref: sha, ...paging });
       return data.statuses;
     });
     for await (const { id, context, state, description, target_url } of statuses) {
@@ -19,16 +19,16 @@ export function gitHubStatuses(access: Access): HostStatuses {
   }
 
   return {
-    ...listedStatuses(listed, (context) => context.toLowerCase()),
-    async write(sha, { state, description, context, targetUrl }, about) {
-      const { data } = await access.octokit.rest.repos.createCommitStatus({
-        ...parametersOf(access),
+    ...createStatusReaders(listStatuses, (context) => context.toLowerCase()),
+    async write(sha, { state, description, context, targetUrl }, options) {
+      const { data } = await github.octokit.rest.repos.createCommitStatus({
+        ...getRepoParams(github),
         sha,
         state,
         description,
         context,
         ...(targetUrl !== "" && { target_url: targetUrl }),
-        headers: worth(about.worth),
+        headers: toPriorityHeaders(options.priority),
       });
       const { id } = (data as { id?: unknown } | undefined) ?? {};
       return typeof id === "number" ? id : 0;

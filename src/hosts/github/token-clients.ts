@@ -2,7 +2,7 @@ import type { Octokit } from "@octokit/rest";
 import type { Repository } from "../../core/git/relation.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
 import type { GitHubClients } from "./clients.ts";
-import { countedFor } from "./paced-fetch.ts";
+import { toOwnerHeaders } from "./throttled-fetch.ts";
 import { newOctokit } from "./new-octokit.ts";
 
 export interface TokenClientsOptions {
@@ -32,7 +32,7 @@ export class TokenClients implements GitHubClients {
     const octokit = await this.forRepository();
     // GET /user works only with user tokens, and this may be an installation token of a workflow or another App.
     const { viewer } = await octokit.graphql<{ viewer: { login: string } }>("query{viewer{login}}", {
-      headers: countedFor(repository.owner),
+      headers: toOwnerHeaders(repository.owner),
       request: { signal },
     });
     this.#login = viewer.login;

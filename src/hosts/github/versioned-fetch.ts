@@ -4,7 +4,7 @@ import type { Fetch } from "../../http/guarded-fetch.ts";
 const apiVersion = "2022-11-28";
 
 /** A `fetch` that says which version of GitHub's API is meant. */
-export function versionedFetch(fetch: Fetch): Fetch {
+export function withApiVersion(fetch: Fetch): Fetch {
   return async (input, init = {}) => {
     const headers = { ...Object.fromEntries(new Headers(init.headers)), "x-github-api-version": apiVersion };
     return await fetch(input, { ...init, headers });

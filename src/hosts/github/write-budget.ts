@@ -1,9 +1,15 @@
-import { forgetOldest } from "../../core/git/forget-oldest.ts";
+import { evictOldest } from "../../core/git/evict-oldest.ts";
 import { limits } from "../../core/limits.ts";
-import type { Worth } from "../../ports/git-host.ts";
+import type { WritePriority } from "../../ports/git-host.ts";
 
 /** The share of the hourly budget up to which each priority may write. The rest is reserved for higher priorities. */
-const shares: Readonly<Record<Worth, number>> = { outcome: 1, older: 0.8, pending: 0.6, unchangedRows: 0.5, unchanged: 0.25 };
+const shares: Readonly<Record<WritePriority, number>> = {
+  outcome: 1,
+  older: 0.8,
+  pending: 0.6,
+  unchangedRows: 0.5,
+  unchanged: 0.25,
+};
 const hourMs = 3_600_000;
 
 /**
@@ -12,7 +18,7 @@ const hourMs = 3_600_000;
  */
 export class WriteBudget {
   readonly #hourly: number;
-  /** The times of the last hour's writes, oldest first; at most `hourly` for each of `limits.installationsKnownMax` owners. */
+  /** The times of the last hour's writes, oldest first; at most `hourly` for each of `limits.cachedInstallationsMax` owners. */
   readonly #writes = new Map<string, number[]>();
 
   constructor(hourly: number) {
@@ -20,23 +26,23 @@ export class WriteBudget {
   }
 
   /** Milliseconds until a write of this priority may be sent; 0 means now. */
-  pauseOf({ owner, worth }: { owner: string; worth: Worth }, now: number): number {
+  getDelayMs({ owner, priority }: { owner: string; priority: WritePriority }, now: number): number {
     if (this.#hourly === Infinity) return 0;
-    const writes = this.#ofLastHour(owner, now);
-    const allowed = Math.floor(this.#hourly * shares[worth]);
-    const freeing = writes[writes.length - allowed];
-    return freeing === undefined ? 0 : freeing + hourMs - now;
+    const writes = this.#getRecentWrites(owner, now);
+    const allowed = Math.floor(this.#hourly * shares[priority]);
+    const nextToExpire = writes[writes.length - allowed];
+    return nextToExpire === undefined ? 0 : nextToExpire + hourMs - now;
   }
 
   spend(owner: string, now: number): void {
     if (this.#hourly === Infinity) return;
-    const writes = this.#ofLastHour(owner, now);
+    const writes = this.#getRecentWrites(owner, now);
     this.#writes.delete(owner);
     this.#writes.set(owner, [...writes, now]);
-    forgetOldest(this.#writes, limits.installationsKnownMax);
+    evictOldest(this.#writes, limits.cachedInstallationsMax);
   }
 
-  #ofLastHour(owner: string, now: number): readonly number[] {
+  #getRecentWrites(owner: string, now: number): readonly number[] {
     return (this.#writes.get(owner) ?? []).filter((it) => it > now - hourMs);
   }
 }

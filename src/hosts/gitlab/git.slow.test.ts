@@ -12,7 +12,7 @@ let first: string;
 let files: number;
 beforeEach(async () => {
   [server, hosts] = [await simulatedGitLab(), await connectedHosts()];
-  reader = new GitReader({ hostOf: () => hosts.as(server), clock: systemClock });
+  reader = new GitReader({ getHost: () => hosts.as(server), clock: systemClock });
   [first, files] = [head(), 0];
 });
 afterEach(async () => Promise.all([server.close(), hosts.close()]));

@@ -3,12 +3,12 @@ import { createAuthority } from "../../../simulator/world/certificates.ts";
 import { connectedHosts, simulatedGitLab } from "../../../test/e2e/contract/host-under-test.ts";
 import { neverAborted, testInstance } from "../../../test/modules/github/destination-under-test.ts";
 import { sampleRule } from "../../../test/support/samples/rollout.ts";
-import { rowOf } from "../../core/reports/comments/rollout-row.ts";
-import { hostConfig, type WrittenHost } from "../../core/destination/written-host.ts";
+import { buildMessageRow } from "../../core/reports/comments/rollout-row.ts";
+import { buildHostConfig, type HostSpec } from "../../core/destination/host-spec.ts";
 import type { Message } from "../../core/message/message.ts";
-import { type SampleChanges, sampleMessage } from "../../core/message/sample-message.ts";
+import { type SampleOverrides, createSampleMessage } from "../../core/message/sample-message.ts";
 import { SlotMemories } from "../../engine/slot-memories.ts";
-import { applyTo } from "../index.ts";
+import { sendToDestination } from "../index.ts";
 
 let server: Awaited<ReturnType<typeof simulatedGitLab>>;
 let hosts: Awaited<ReturnType<typeof connectedHosts>>;
@@ -20,23 +20,23 @@ beforeEach(async () => {
 afterEach(async () => Promise.all([server.close(), hosts.close()]));
 
 /** Sends a message as a new process would, which remembers nothing. */
-async function send(written: WrittenHost, event: Message["event"], changes: SampleChanges = {}, host = hosts.as(server)) {
-  const message = sampleMessage(event, {
+async function send(written: HostSpec, event: Message["event"], changes: SampleOverrides = {}, host = hosts.as(server)) {
+  const message = createSampleMessage(event, {
     commit: first,
     pullRequests: [],
     ...changes,
     rollout: { startedMs: 0, ...changes.rollout },
   });
-  const config = hostConfig({ gitlab: written });
+  const config = buildHostConfig({ gitlab: written });
   const slots = new SlotMemories();
   const unexpected = () => Promise.reject(new Error("not needed"));
   const io = {
     host,
     http: unexpected,
-    secret: unexpected,
+    readSecret: unexpected,
     now: () => 0,
-    inSlot: slots.inSlot.bind(slots),
-    rows: () => [rowOf(message)],
+    withSlot: slots.withSlot.bind(slots),
+    getRows: () => [buildMessageRow(message)],
   };
   const attempt = {
     rule: sampleRule(config.type, { config }),
@@ -46,7 +46,7 @@ async function send(written: WrittenHost, event: Message["event"], changes: Samp
     repository: server.repository,
     verify: true,
   };
-  return await applyTo(attempt, io, neverAborted);
+  return await sendToDestination(attempt, io, neverAborted);
 }
 
 async function deliver(...given: Parameters<typeof send>): Promise<void> {
@@ -65,7 +65,7 @@ test("a rollout is one job, which ends in the pipeline in which it began, even w
 
 test("the job of a deleted GitRepo is canceled, though its branch is no longer known", async () => {
   await deliver({ commitStatus: {} }, "GitRepoDeploying");
-  const gitRepo = { ...sampleMessage("GitRepoRemoved").gitRepo, branch: "" };
+  const gitRepo = { ...createSampleMessage("GitRepoRemoved").gitRepo, branch: "" };
   await deliver({ commitStatus: {} }, "GitRepoRemoved", { gitRepo, commitResults: [{ commit: first, result: "removed" }] });
   expect(server.project.jobs).toMatchObject([{ status: "canceled", ref: "main" }]);
 });
@@ -86,7 +86,7 @@ test("a title runs no command, the comment is found behind an empty page, and th
 
 test("the newest successful deployment is the commit that runs, and a repeated message adds none", async () => {
   const [second, third] = [await server.git.commit({ a: "" }), await server.git.commit({ b: "" })];
-  const story: readonly (readonly [Message["event"], SampleChanges])[] = [
+  const story: readonly (readonly [Message["event"], SampleOverrides])[] = [
     ["GitRepoReady", {}],
     ["GitRepoDeploying", { commit: second }],
     ["GitRepoDeploying", { commit: third, commitResults: [{ commit: second, result: "waiting" }] }],

@@ -1,12 +1,12 @@
 import type { HostComments, HostedRepository } from "../../ports/git-host.ts";
-import { path } from "../shared/path.ts";
-import type { Dialect } from "../shared/rest-host.ts";
-import * as answers from "./answers.ts";
-import { gitOnGitLab } from "./git.ts";
-import type { Project } from "./project.ts";
-import { gitLabStatuses } from "./statuses.ts";
+import { encodePath } from "../shared/path.ts";
+import type { RestAdapter } from "../shared/rest-host.ts";
+import * as responses from "./responses.ts";
+import { createGitLabGit } from "./git.ts";
+import type { GitLabProject } from "./project.ts";
+import { createGitLabStatuses } from "./statuses.ts";
 
-export const gitlab: Dialect = {
+export const gitLabAdapter: RestAdapter = {
   name: "gitlab",
   // Notes are filtered after paging, so a short or empty page need not be the last.
   paging: {
@@ -18,21 +18,22 @@ export const gitlab: Dialect = {
   },
   // A write holds a lock on its commit for up to this long.
   settleMs: 60_000,
-  rights: "Grant the token the scope api and a role that can merge into the branch (Maintainer, if the branch is protected)",
-  async open(api, name): Promise<HostedRepository & Project> {
-    const { id, path_with_namespace, default_branch } = await api.recall(path`/projects/${name}`, answers.project);
+  permissionsRemedy:
+    "Grant the token the scope api and a role that can merge into the branch (Maintainer, if the branch is protected)",
+  async open(api, name): Promise<HostedRepository & GitLabProject> {
+    const { id, path_with_namespace, default_branch } = await api.getCached(encodePath`/projects/${name}`, responses.project);
     // A project that has moved takes no writes under its former path.
-    const root = path`/projects/${path_with_namespace === name ? name : id}`;
+    const root = encodePath`/projects/${path_with_namespace === name ? name : id}`;
     const project = { api, root, id, defaultBranch: default_branch ?? "" };
     return {
       ...project,
-      check: async () => void (await api.get(root, answers.project)),
-      git: gitOnGitLab(project),
-      statuses: gitLabStatuses(project),
-      comments: gitLabNotes(project),
+      check: async () => void (await api.get(root, responses.project)),
+      git: createGitLabGit(project),
+      statuses: createGitLabStatuses(project),
+      comments: createGitLabComments(project),
     };
   },
-  assume({ pathname, searchParams }, posted) {
+  fakeResponse({ pathname, searchParams }, posted) {
     const author = { id: 1, username: "signalman" };
     const [, name, rest] = /\/projects\/([^/]+)(.*)$/.exec(pathname) ?? [];
     if (name === undefined) return author;
@@ -43,21 +44,22 @@ export const gitlab: Dialect = {
   },
 };
 
-function gitLabNotes({ api, root }: Project): HostComments {
-  const notesOf = (number: number) => `${root}/merge_requests/${number}/notes`;
+function createGitLabComments({ api, root }: GitLabProject): HostComments {
+  const getNotesPath = (number: number) => `${root}/merge_requests/${number}/notes`;
   return {
     // GitLab runs a line that begins with "/" as a command of the token's user; older releases can do so inside a code block. An
     // invisible space prevents that. GitLab drops carriage returns before it looks.
-    asText: (body) =>
+    sanitizeBody: (body) =>
       body
         .replaceAll("\r", "")
         .replaceAll(/^([ \t]*)\//gm, "$1\u200B/")
         .trimEnd(),
-    async *own(number) {
-      const { id } = await api.recall("/user", answers.user);
-      for await (const note of api.list(notesOf(number), answers.notes, { sort: "asc" })) if (note.author?.id === id) yield note;
+    async *listOwn(number) {
+      const { id } = await api.getCached("/user", responses.user);
+      for await (const note of api.list(getNotesPath(number), responses.notes, { sort: "asc" }))
+        if (note.author?.id === id) yield note;
     },
-    create: ({ pullRequest, body }) => api.write("POST", notesOf(pullRequest), { body }),
-    edit: async (id, { pullRequest, body }) => void (await api.write("PUT", `${notesOf(pullRequest)}/${id}`, { body })),
+    create: ({ pullRequest, body }) => api.write("POST", getNotesPath(pullRequest), { body }),
+    edit: async (id, { pullRequest, body }) => void (await api.write("PUT", `${getNotesPath(pullRequest)}/${id}`, { body })),
   };
 }

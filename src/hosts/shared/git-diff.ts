@@ -1,5 +1,5 @@
 import type { FileDiff } from "../../ports/git-host.ts";
-import { hunksOf, isWithinLimits } from "./file-diffs.ts";
+import { extractHunks, isWithinDiffLimits } from "./file-diffs.ts";
 
 /** True if the text begins as the output of `git diff` or `git show` does. */
 export function isGitDiff(text: string): boolean {
@@ -11,36 +11,36 @@ export function parseGitDiff(text: string): readonly FileDiff[] | null {
   const files = new Map<string, FileDiff>();
   // No line of a file or of a commit's message can look like this, because git indents them all.
   for (const section of `\n${text}`.split("\ndiff --git ").slice(1)) {
-    const file = fileOf(section);
+    const file = parseFileSection(section);
     // A file that becomes a symbolic link has two sections: one removes it, and one adds it.
     const { patch: before = "" } = files.get(file.path) ?? {};
     const patch = before === null || file.patch === null ? null : [before, file.patch].filter(Boolean).join("\n");
     files.set(file.path, { ...file, patch });
   }
   const all = [...files.values()];
-  return isWithinLimits(all) ? all : null;
+  return isWithinDiffLimits(all) ? all : null;
 }
 
-function fileOf(section: string): FileDiff {
+function parseFileSection(section: string): FileDiff {
   const [names = "", ...headers] = (section.split("\n@@", 1)[0] ?? "").split("\n");
   const header = (name: string) => headers.find((it) => it.startsWith(name))?.slice(name.length);
   const [movedFrom, movedTo, copiedTo] = [header("rename from "), header("rename to "), header("copy to ")];
   const to = movedTo ?? copiedTo;
   // The names may have spaces. Unless the file was moved they are equally long, "a/PATH b/PATH", so the middle parts them.
-  const path = to === undefined ? unquoted(names.slice((names.length + 1) / 2)).slice("b/".length) : unquoted(to);
+  const path = to === undefined ? unquotePath(names.slice((names.length + 1) / 2)).slice("b/".length) : unquotePath(to);
   const isBinary = (header("Binary files ") ?? header("GIT binary patch")) !== undefined;
   return {
     path,
-    oldPath: movedFrom === undefined ? path : unquoted(movedFrom),
+    oldPath: movedFrom === undefined ? path : unquotePath(movedFrom),
     // The hunks of a copy are against another file, so they lack most of what was added.
-    patch: isBinary || copiedTo !== undefined ? null : hunksOf(section),
+    patch: isBinary || copiedTo !== undefined ? null : extractHunks(section),
   };
 }
 
 const escapes: Readonly<Record<string, string>> = { a: "\x07", b: "\b", t: "\t", n: "\n", v: "\v", f: "\f", r: "\r" };
 
 /** Git quotes an unusual path as C does, with an octal number for each byte of a character beyond ASCII. */
-function unquoted(name: string): string {
+function unquotePath(name: string): string {
   if (!name.startsWith('"')) return name;
   const bytes = Buffer.from(name.slice(1, -1))
     .toString("latin1")

@@ -17,59 +17,59 @@ type Candidate = Omit<FoundCommit, "pullRequest"> & { readonly requests: readonl
  * counts if it ended with one of the commits, or if its target is the branch that Fleet follows. The first one merged wins. A later
  * one that ended with the very commit is a promotion, if it was on the way to that branch.
  */
-export function withPullRequests(given: readonly Candidate[], branch: string): readonly FoundCommit[] {
-  const commits = withMergedSides(given);
+export function assignPullRequests(given: readonly Candidate[], branch: string): readonly FoundCommit[] {
+  const commits = assignMergedCommits(given);
   const shas = new Set(commits.map((it) => it.sha));
   const all = commits.flatMap((it) => it.requests);
   const targets = new Set(all.map((it) => it.target));
-  const onTheWay = new Set([branch]);
-  for (const target of onTheWay) for (const it of all) if (it.target === target) onTheWay.add(it.source);
+  const upstreamBranches = new Set([branch]);
+  for (const target of upstreamBranches) for (const it of all) if (it.target === target) upstreamBranches.add(it.source);
   return commits.map(({ requests, ...commit }) => {
     const [first, ...later] = [...new Map(requests.map((it) => [it.pullRequest.number, it])).values()]
       .filter((it) => shas.has(it.pullRequest.mergeCommit) || branch === "" || it.target === branch)
-      .filter((it) => !hasLeft(it, branch))
+      .filter((it) => !isForwardedElsewhere(it, branch))
       .sort((one, other) => one.mergedMs - other.mergedMs || one.pullRequest.number - other.pullRequest.number);
     if (first === undefined) return { ...commit, pullRequest: null };
     // A promotion is the first to have a commit that was pushed without a pull request.
     const isPromotion = targets.has(first.source) && first.pullRequest.headSha === commit.sha;
     const promotions = (isPromotion ? [first, ...later] : later)
-      .filter((it) => it.pullRequest.mergeCommit === commit.sha && (branch === "" || onTheWay.has(it.target)))
+      .filter((it) => it.pullRequest.mergeCommit === commit.sha && (branch === "" || upstreamBranches.has(it.target)))
       .map(({ pullRequest, target }) => ({ pullRequest, target }));
     const { pullRequest, target, mergedMs } = first;
-    return { ...commit, pullRequest, target, mergedMs: mergedMs || undefined, promotions, ...layersOf(commit, all) };
+    return { ...commit, pullRequest, target, mergedMs: mergedMs || undefined, promotions, ...findStackLayers(commit, all) };
   });
 }
 
 /** A host names only some pull requests for one commit, so those that it names for the other commits are searched too. */
-function layersOf({ sha, parents }: CommitNode, all: readonly MergedRequest[]): Pick<FoundCommit, "layers"> {
-  const ending = parents.length < 2 ? [] : all.filter(({ pullRequest: it }) => it.mergeCommit === sha && it.headSha !== sha);
-  const layers = new Map(ending.map(({ pullRequest, target }) => [pullRequest.number, { pullRequest, target }]));
+function findStackLayers({ sha, parents }: CommitNode, all: readonly MergedRequest[]): Pick<FoundCommit, "layers"> {
+  const endingHere = parents.length < 2 ? [] : all.filter(({ pullRequest: it }) => it.mergeCommit === sha && it.headSha !== sha);
+  const layers = new Map(endingHere.map(({ pullRequest, target }) => [pullRequest.number, { pullRequest, target }]));
   return layers.size > 1 ? { layers: [...layers.values()] } : {};
 }
 
 /** True for a fast-forward from `branch` to another. `branch` has its last commit, but not because of it. */
-function hasLeft({ source, target, pullRequest }: MergedRequest, branch: string): boolean {
+function isForwardedElsewhere({ source, target, pullRequest }: MergedRequest, branch: string): boolean {
   return branch !== "" && source === branch && target !== branch && pullRequest.headSha === pullRequest.mergeCommit;
 }
 
 /** A host may name a pull request only for its merge commit. The commits that this merged belong to it too. */
-function withMergedSides(given: readonly Candidate[]): readonly Candidate[] {
+function assignMergedCommits(given: readonly Candidate[]): readonly Candidate[] {
   const commits = new Map(given.map((it) => [it.sha, { ...it, requests: [...it.requests] }]));
   for (const merge of given) {
-    const ending = merge.requests.filter((it) => it.pullRequest.mergeCommit === merge.sha);
-    if (merge.parents.length < 2 || ending.length === 0) continue;
-    for (const sha of sideOf(merge, commits)) commits.get(sha)?.requests.unshift(...ending);
+    const endingHere = merge.requests.filter((it) => it.pullRequest.mergeCommit === merge.sha);
+    if (merge.parents.length < 2 || endingHere.length === 0) continue;
+    for (const sha of listMergedCommits(merge, commits)) commits.get(sha)?.requests.unshift(...endingHere);
   }
   return [...commits.values()];
 }
 
 /** The commits that a merge commit brought, newest first. `commits` must have no gaps, like a range. */
-function sideOf({ parents }: CommitNode, commits: ReadonlyMap<string, CommitNode>): readonly string[] {
-  const reachedFrom = (shas: readonly string[]) => {
+function listMergedCommits({ parents }: CommitNode, commits: ReadonlyMap<string, CommitNode>): readonly string[] {
+  const findReachable = (shas: readonly string[]) => {
     const reached = new Set(shas);
     for (const sha of reached) for (const parent of commits.get(sha)?.parents ?? []) reached.add(parent);
     return reached;
   };
-  const before = reachedFrom(parents.slice(0, 1));
-  return [...reachedFrom(parents.slice(1))].filter((it) => commits.has(it) && !before.has(it));
+  const before = findReachable(parents.slice(0, 1));
+  return [...findReachable(parents.slice(1))].filter((it) => commits.has(it) && !before.has(it));
 }

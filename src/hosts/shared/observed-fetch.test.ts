@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { observedFetch } from "./observed-fetch.ts";
+import { observeWrites } from "./observed-fetch.ts";
 
 test("writes are reported with their status; reads, GraphQL queries and token requests are not", async () => {
   const told: string[] = [];
-  const fetch = observedFetch(
+  const fetch = observeWrites(
     async (input) => {
       if (input === "https://api.github.com/broken") throw new Error("cut");
       return new Response("{}", { status: 201 });

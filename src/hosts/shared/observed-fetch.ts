@@ -10,7 +10,7 @@ export interface HostWrite {
 }
 
 /** Calls `onWrite` for every write that was sent. Skips queries, and requests for installation tokens, which return a secret. */
-export function observedFetch(fetch: Fetch, onWrite: (write: HostWrite) => void): Fetch {
+export function observeWrites(fetch: Fetch, onWrite: (write: HostWrite) => void): Fetch {
   return async (input, init = {}) => {
     const url = typeof input === "string" ? input : input instanceof URL ? input.href : input.url;
     const { method = "GET", headers, body } = init;

@@ -10,7 +10,7 @@ interface Account {
 }
 
 /** Who opened a pull request, and who answers for it if that was a bot. */
-export function peopleOf(author: Account, merger: Account): Pick<PullRequest, "author" | "isByApp" | "mergedBy"> {
+export function getAuthorFields(author: Account, merger: Account): Pick<PullRequest, "author" | "isByApp" | "mergedBy"> {
   const isBot = ({ login = "", isApp = false }: Account) => isApp || botName.test(login);
   return {
     ...(author.login && { author: author.login }),

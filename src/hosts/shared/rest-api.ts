@@ -2,15 +2,15 @@ import { hash } from "node:crypto";
 import type { z } from "zod";
 import { parseJson } from "../../core/fleet/raw-value.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
-import { AnswerError } from "./answer-error.ts";
-import type { RestMemory } from "./rest-memory.ts";
-import { errorText } from "./unanswered.ts";
+import { HostResponseError } from "./response-error.ts";
+import type { RestCache } from "./rest-cache.ts";
+import { formatHostError } from "./request-errors.ts";
 
-export type Query = Readonly<Record<string, string>>;
+export type RestQuery = Readonly<Record<string, string>>;
 
 export interface Paging {
   /** The parameter for the largest page. */
-  readonly size: Query;
+  readonly size: RestQuery;
   /** `onPage` counts the items of this page, `seen` those of all pages so far. */
   hasNext(headers: Headers, counts: { readonly onPage: number; readonly seen: number }): boolean;
 }
@@ -20,13 +20,13 @@ interface Connection {
   readonly token: string;
   readonly fetch: Fetch;
   readonly signal: AbortSignal;
-  readonly memory: RestMemory;
+  readonly cache: RestCache;
   readonly paging: Paging;
 }
 
 const pagesMax = 100;
 
-/** A JSON API with a token. Answers are checked, so that another kind of server is noticed. Rejects with `AnswerError`. */
+/** A JSON API with a token. Answers are checked, so that another kind of server is noticed. Rejects with `HostResponseError`. */
 export class RestApi {
   readonly #connection: Connection;
 
@@ -34,26 +34,26 @@ export class RestApi {
     this.#connection = connection;
   }
 
-  async get<Answer>(path: string, schema: z.ZodType<Answer>, query: Query = {}): Promise<Answer> {
+  async get<Body>(path: string, schema: z.ZodType<Body>, query: RestQuery = {}): Promise<Body> {
     return await this.#read(await this.#get(path, query), schema);
   }
 
   /** Like `get`, for an answer that is plain text. It comes uncompressed, so that the limit on an answer's size bounds the text. */
-  async text(path: string, isExpected: (text: string) => boolean): Promise<string> {
+  async getText(path: string, isExpected: (text: string) => boolean): Promise<string> {
     const response = await this.#get(path, {}, { accept: "text/plain", "accept-encoding": "identity" });
     if (!response.ok) await this.#json(response);
     const text = await response.text();
-    if (!isExpected(text)) throw new AnswerError(response, "unexpected response body", "foreign");
+    if (!isExpected(text)) throw new HostResponseError(response, "unexpected response body", "foreign");
     return text;
   }
 
   /** Like `get`, for an answer that may be a minute old. */
-  async recall<Answer>(path: string, schema: z.ZodType<Answer>): Promise<Answer> {
-    const { memory, apiUrl, token } = this.#connection;
-    return await memory.recall(hash("sha256", `${token} ${apiUrl}${path}`), () => this.get(path, schema));
+  async getCached<Body>(path: string, schema: z.ZodType<Body>): Promise<Body> {
+    const { cache, apiUrl, token } = this.#connection;
+    return await cache.getOrLoad(hash("sha256", `${token} ${apiUrl}${path}`), () => this.get(path, schema));
   }
 
-  async *list<Item>(path: string, schema: z.ZodType<readonly Item[]>, query: Query = {}): AsyncIterable<Item> {
+  async *list<Item>(path: string, schema: z.ZodType<readonly Item[]>, query: RestQuery = {}): AsyncIterable<Item> {
     const { paging } = this.#connection;
     let seen = 0;
     for (let page = 1; page <= pagesMax; page += 1) {
@@ -67,14 +67,14 @@ export class RestApi {
 
   /** Returns the id of what was written. */
   async write(method: "POST" | "PUT" | "PATCH", path: string, body: object): Promise<number> {
-    const { apiUrl, memory } = this.#connection;
+    const { apiUrl, cache } = this.#connection;
     const headers = { "content-type": "application/json" };
     const response = await this.#send(apiUrl + path, { method, body: JSON.stringify(body), headers });
     if (isRedirect(response) || response.status === 405) {
       // The next try looks up the repository's new name.
-      memory.forget();
+      cache.clear();
       await response.body?.cancel();
-      throw new AnswerError(response, "the repository has moved, or a proxy does not accept write requests", "passing");
+      throw new HostResponseError(response, "the repository has moved, or a proxy does not accept write requests", "passing");
     }
     const { id } = ((await this.#json(response)) ?? {}) as { id?: unknown };
     if (typeof id !== "number") throw new Error("the response to a write request has no ID");
@@ -82,12 +82,12 @@ export class RestApi {
   }
 
   /** Runs `work` after all earlier work with this key. */
-  async alone<Result>(key: string, work: () => Promise<Result>): Promise<Result> {
-    return await this.#connection.memory.turns.run(`${this.#connection.apiUrl} ${key}`, work);
+  async withLock<Result>(key: string, work: () => Promise<Result>): Promise<Result> {
+    return await this.#connection.cache.locks.run(`${this.#connection.apiUrl} ${key}`, work);
   }
 
   /** Follows the redirect of a renamed repository, but only within the API: the token must go nowhere else. */
-  async #get(path: string, query: Query, headers: Query = {}): Promise<Response> {
+  async #get(path: string, query: RestQuery, headers: RestQuery = {}): Promise<Response> {
     const { apiUrl } = this.#connection;
     const url = new URL(apiUrl + path);
     for (const [name, value] of Object.entries(query)) url.searchParams.append(name, value);
@@ -96,12 +96,12 @@ export class RestApi {
     await response.body?.cancel();
     const to = URL.parse(response.headers.get("location") ?? "", url.href);
     if (to?.href.startsWith(`${apiUrl}/`) === true) return await this.#send(to.href, { headers });
-    throw new AnswerError(response, `a redirect to ${to?.origin ?? "another URL"}, which is not followed`, "foreign");
+    throw new HostResponseError(response, `a redirect to ${to?.origin ?? "another URL"}, which is not followed`, "foreign");
   }
 
   async #send(
     url: string,
-    request: { readonly method?: string; readonly body?: string; readonly headers: Query },
+    request: { readonly method?: string; readonly body?: string; readonly headers: RestQuery },
   ): Promise<Response> {
     const { fetch, token, signal } = this.#connection;
     return await fetch(url, {
@@ -117,23 +117,23 @@ export class RestApi {
     });
   }
 
-  async #read<Answer>(response: Response, schema: z.ZodType<Answer>): Promise<Answer> {
+  async #read<Body>(response: Response, schema: z.ZodType<Body>): Promise<Body> {
     const parsed = schema.safeParse(await this.#json(response));
     if (parsed.success) return parsed.data;
     const field = parsed.error.issues[0]?.path.join(".") ?? "";
-    throw new AnswerError(response, field === "" ? "unexpected JSON" : `JSON without a valid ${field}`, "foreign");
+    throw new HostResponseError(response, field === "" ? "unexpected JSON" : `JSON without a valid ${field}`, "foreign");
   }
 
   /** The body of a success; null if it is not JSON. */
   async #json(response: Response): Promise<unknown> {
     const body = parseJson(await response.text());
     if (response.ok) return body;
-    if (body === null) throw new AnswerError(response, "a page that is not JSON", "foreign");
+    if (body === null) throw new HostResponseError(response, "a page that is not JSON", "foreign");
     const { message, error_description, error } = body as Readonly<Record<string, unknown>>;
-    const said = message ?? error_description ?? error ?? "";
-    const text = typeof said === "string" ? said : JSON.stringify(said);
+    const detail = message ?? error_description ?? error ?? "";
+    const text = typeof detail === "string" ? detail : JSON.stringify(detail);
     // Gitea repeats a wrong token in its answer.
-    throw new AnswerError(response, errorText(text.replaceAll(this.#connection.token, "***")) || "no reason given");
+    throw new HostResponseError(response, formatHostError(text.replaceAll(this.#connection.token, "***")) || "no reason given");
   }
 }
 

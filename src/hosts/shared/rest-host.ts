@@ -1,105 +1,107 @@
 import type { Clock } from "../../clock/clock.ts";
 import { steadyClock } from "../../clock/steady-clock.ts";
-import type { Site } from "../../core/destination/host.ts";
+import type { HostUrls } from "../../core/destination/host.ts";
 import { type HostName, hosts } from "../../core/destination/hosts.ts";
 import { ContentEncodingError } from "../../http/content-encoding.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
-import { retryAfterUntil } from "../../http/retry-after.ts";
+import { parseRetryAfter } from "../../http/retry-after.ts";
 import type { GitHost, HostedRepository, HostFailure } from "../../ports/git-host.ts";
-import { AnswerError } from "./answer-error.ts";
+import { HostResponseError } from "./response-error.ts";
 import { NotInstalledError } from "./not-installed-error.ts";
 import { type Paging, RestApi } from "./rest-api.ts";
-import type { RestMemory } from "./rest-memory.ts";
-import { timedFetch } from "./timed-fetch.ts";
-import { causes, errorText, isNeverSent, unsentFailure } from "./unanswered.ts";
-import { pathOf } from "../../core/destination/pages.ts";
-import { notOnServerText } from "../../core/destination/no-account.ts";
+import type { RestCache } from "./rest-cache.ts";
+import { withFetchTimeout } from "./timed-fetch.ts";
+import { listErrorCauses, formatHostError, isNeverSent, classifyUnsentError } from "./request-errors.ts";
+import { getRepositoryPath } from "../../core/destination/pages.ts";
+import { describeNotOnServer } from "../../core/destination/no-account.ts";
 
 /** All that is particular to a host with a JSON API and a token. */
-export interface Dialect {
+export interface RestAdapter {
   readonly name: HostName;
   readonly paging: Paging;
   /** How long a write without an answer can still take effect. */
   readonly settleMs: number;
   /** The remedy for a 403. */
-  readonly rights: string;
+  readonly permissionsRemedy: string;
   /** `path`: "acme/shop". */
   open(api: RestApi, path: string): Promise<HostedRepository>;
   /** The answer to a GET in commands that send nothing. `posted` has the bodies that were posted to a path, newest first. */
-  assume(url: URL, posted: (path: string) => readonly Readonly<Record<string, unknown>>[]): unknown;
+  fakeResponse(url: URL, posted: (path: string) => readonly Readonly<Record<string, unknown>>[]): unknown;
 }
 
-interface Server {
-  readonly site: Site;
-  readonly memory: RestMemory;
+interface RestHostOptions {
+  readonly urls: HostUrls;
+  readonly cache: RestCache;
   readonly connect: (signal: AbortSignal) => Promise<{ readonly token: string; readonly fetch: Fetch }>;
   /** Ends requests that take too long. Real time by default. */
   readonly clock?: Clock | undefined;
 }
 
 /** GitLab can keep a write waiting for 10 s before it begins. */
-const requestMs = 20_000;
+const requestTimeoutMs = 20_000;
 
-export function restHost(dialect: Dialect, { site, memory, connect, clock = steadyClock }: Server): GitHost {
-  const { name, paging } = dialect;
+export function createRestHost(adapter: RestAdapter, { urls, cache, connect, clock = steadyClock }: RestHostOptions): GitHost {
+  const { name, paging } = adapter;
   const { title } = hosts[name];
   return {
     title,
     expectsAccess: true,
     async open(repository, signal) {
-      if (!site.hosts.has(repository.host)) throw new NotInstalledError(notOnServerText(repository, { name, site }));
+      if (!urls.hosts.has(repository.host)) throw new NotInstalledError(describeNotOnServer(repository, { name, site: urls }));
       const { token, fetch } = await connect(signal);
       const api = new RestApi({
         token,
-        fetch: timedFetch(fetch, { clock, afterMs: requestMs }),
-        apiUrl: site.apiUrl,
+        fetch: withFetchTimeout(fetch, { clock, afterMs: requestTimeoutMs }),
+        apiUrl: urls.apiUrl,
         signal,
-        memory,
+        cache,
         paging,
       });
-      return await dialect.open(api, pathOf(repository, site));
+      return await adapter.open(api, getRepositoryPath(repository, urls));
     },
-    failureOf(error, now) {
-      if (error instanceof AnswerError) return answerFailure(error, { dialect, site }, now);
-      const cause = causes(error).at(-1) ?? error;
+    classifyError(error, now) {
+      if (error instanceof HostResponseError) return classifyResponse(error, { adapter, urls }, now);
+      const cause = listErrorCauses(error).at(-1) ?? error;
       const reason =
-        cause instanceof ContentEncodingError ? cause.message : `${title} at ${site.webUrl} is unreachable: ${errorText(cause)}`;
-      const unsent = unsentFailure(error, { title, trustRemedy: `Set the CA in ${name}.tls.caSecretRef` }, now);
-      return unsent ?? { kind: "lost", mayHaveArrived: !isNeverSent(error), settledMs: now + dialect.settleMs, reason };
+        cause instanceof ContentEncodingError
+          ? cause.message
+          : `${title} at ${urls.webUrl} is unreachable: ${formatHostError(cause)}`;
+      const unsent = classifyUnsentError(error, { title, trustRemedy: `Set the CA in ${name}.tls.caSecretRef` }, now);
+      return unsent ?? { kind: "lost", mayHaveArrived: !isNeverSent(error), settledMs: now + adapter.settleMs, reason };
     },
   };
 }
 
 /** The pause after a 429 without Retry-After. The hosts count requests by the minute. */
-const limitedMs = 60_000;
+const rateLimitPauseMs = 60_000;
 
-function answerFailure(
-  { status, headers, message, meaning }: AnswerError,
-  { dialect, site }: { dialect: Dialect; site: Site },
+function classifyResponse(
+  { status, headers, message, meaning }: HostResponseError,
+  { adapter, urls }: { adapter: RestAdapter; urls: HostUrls },
   now: number,
 ): HostFailure {
-  const { title } = hosts[dialect.name];
+  const { title } = hosts[adapter.name];
   const reason = `${title} ${status}: ${message}`;
   if (meaning === "unknownCommit")
     return { kind: "refused", status: 422, only: "unknownCommit", reason: `${title} cannot find the commit` };
   if (meaning === "passing" || status === 408) return { kind: "lost", mayHaveArrived: false, settledMs: now, reason };
-  if (status >= 500) return { kind: "lost", mayHaveArrived: true, settledMs: now + dialect.settleMs, reason };
+  if (status >= 500) return { kind: "lost", mayHaveArrived: true, settledMs: now + adapter.settleMs, reason };
   if (status === 429)
-    return { kind: "limited", untilMs: retryAfterUntil(headers.get("retry-after") ?? "", now) || now + limitedMs, reason };
-  const isThere = `that ${site.webUrl} is a ${title} server`;
+    return { kind: "limited", untilMs: parseRetryAfter(headers.get("retry-after") ?? "", now) || now + rateLimitPauseMs, reason };
+  const serverHint = `that ${urls.webUrl} is a ${title} server`;
   if (meaning === "foreign") {
-    const said = `The server returned ${status}: ${message}. Check ${isThere}, and that no login page or proxy is in front of its API`;
+    const explanation = `The server returned ${status}: ${message}. Check ${serverHint}, and that no login page or proxy is in front of its API`;
     // An ingress can answer 404 while the server restarts.
-    if (status === 404) return { kind: "lost", mayHaveArrived: false, settledMs: now, reason: said };
+    if (status === 404) return { kind: "lost", mayHaveArrived: false, settledMs: now, reason: explanation };
     // 421 is "Misdirected Request". The server's own status says nothing about a repository.
-    return { kind: "refused", status: 421, reason: said };
+    return { kind: "refused", status: 421, reason: explanation };
   }
   if (status === 423 || (status === 403 && /\blocked\b/i.test(message)))
     return { kind: "refused", status, only: "lockedConversation", reason };
   const remedies: Readonly<Record<number, string>> = {
-    401: `Check that the token is correct and has not expired, and ${isThere}`,
-    403: dialect.rights,
-    404: `Check that the repository exists, that the token's user has access to it, and ${isThere}`,
+    401: `Check that the token is correct and has not expired, and ${serverHint}`,
+    403: adapter.permissionsRemedy,
+    404: `Check that the repository exists, that the token's user has access to it, and ${serverHint}`,
   };
   return { kind: "refused", status, reason: status in remedies ? `${reason}. ${remedies[status]}` : reason };
 }

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
-import { timedFetch } from "./timed-fetch.ts";
+import { withFetchTimeout } from "./timed-fetch.ts";
 
 const url = "https://git.invalid/";
 
@@ -11,7 +11,7 @@ test.each<[string, Fetch]>([
 ])("%s that never comes ends in time, though the signal is ignored", async (_, deaf) => {
   const clock = new VirtualClock(0);
   const fetch = vi.fn(deaf);
-  const asking = timedFetch(fetch, { clock, afterMs: 10_000 })(url);
+  const asking = withFetchTimeout(fetch, { clock, afterMs: 10_000 })(url);
   clock.moveTo(9_999);
   expect(fetch.mock.calls[0]?.[1]?.signal?.aborted).toBe(false);
   clock.moveTo(10_000);
@@ -21,7 +21,7 @@ test.each<[string, Fetch]>([
 
 test("nothing is sent for a caller that has given up", async () => {
   const fetch = vi.fn<Fetch>();
-  const timed = timedFetch(fetch, { clock: new VirtualClock(0), afterMs: 10_000 });
+  const timed = withFetchTimeout(fetch, { clock: new VirtualClock(0), afterMs: 10_000 });
   await expect(timed(url, { signal: AbortSignal.abort() })).rejects.toThrow("aborted");
   expect(fetch).not.toHaveBeenCalled();
 });
@@ -29,7 +29,7 @@ test("nothing is sent for a caller that has given up", async () => {
 test("a body that breaks off fails a read, while a write keeps its status", async () => {
   const clock = new VirtualClock(0);
   const broken = async () => new Response(new ReadableStream({ start: (it) => it.error(new Error("terminated")) }));
-  const timed = timedFetch(broken, { clock, afterMs: 10_000 });
+  const timed = withFetchTimeout(broken, { clock, afterMs: 10_000 });
   await expect(timed(url)).rejects.toThrow("was truncated");
   await expect(timed(`${url}graphql`, { method: "POST" })).rejects.toThrow("was truncated");
   const response = await timed(url, { method: "POST" });

@@ -1,22 +1,23 @@
 import type { Clock } from "../../clock/clock.ts";
-import { OverdueError, withinDeadline } from "../../clock/within-deadline.ts";
+import { DeadlineExceededError, withinDeadline } from "../../clock/within-deadline.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
 
 /**
  * A `fetch` that ends after `afterMs` or when its signal is aborted, whether or not `fetch` honours the signal. It resolves
  * only when the body has ended, so reading the body cannot hang either. Nothing is sent once the signal is aborted.
  */
-export function timedFetch(fetch: Fetch, { clock, afterMs }: { clock: Clock; afterMs: number }): Fetch {
+export function withFetchTimeout(fetch: Fetch, { clock, afterMs }: { clock: Clock; afterMs: number }): Fetch {
   return async (input, init = {}) => {
     init.signal?.throwIfAborted();
     const signal = init.signal ?? new AbortController().signal;
     const isRead = (init.method ?? "GET") === "GET" || new Request(input).url.endsWith("/graphql");
     try {
       return await withinDeadline({ clock, signal, afterMs }, async (deadline) =>
-        withBodyRead(await fetch(input, { ...init, signal: deadline.signal }), { isRead }),
+        bufferBody(await fetch(input, { ...init, signal: deadline.signal }), { isRead }),
       );
     } catch (error) {
-      if (error instanceof OverdueError) throw new DOMException(`no response within ${afterMs / 1_000} s`, "TimeoutError");
+      if (error instanceof DeadlineExceededError)
+        throw new DOMException(`no response within ${afterMs / 1_000} s`, "TimeoutError");
       signal.throwIfAborted();
       throw error;
     }
@@ -27,7 +28,7 @@ export function timedFetch(fetch: Fetch, { clock, afterMs }: { clock: Clock; aft
  * Rejects if the result of a read breaks off, which Octokit would take for an empty result. Of a write or a refusal the status
  * counts, so only a caller that reads such a body gets the error.
  */
-async function withBodyRead(response: Response, { isRead }: { isRead: boolean }): Promise<Response> {
+async function bufferBody(response: Response, { isRead }: { isRead: boolean }): Promise<Response> {
   if (response.body === null) return response;
   const body = await response.arrayBuffer().catch((error: unknown) => {
     if (isRead && response.ok) throw new Error("the response was truncated", { cause: error });

@@ -1,10 +1,10 @@
-import { ownSite } from "../../core/destination/hosts/github-site.ts";
-import type { Site } from "../../core/destination/host.ts";
-import { type RawObject, listOf, nameOf, numberOf, objectOf } from "../../core/fleet/raw-value.ts";
-import { type Settings, settingsOfRun } from "../../settings/settings.ts";
+import { getOwnGitHubUrls } from "../../core/destination/hosts/github-urls.ts";
+import type { HostUrls } from "../../core/destination/host.ts";
+import { type RawObject, toArray, toName, toNumber, toObject } from "../../core/fleet/raw-value.ts";
+import { type Settings, readRunSettings } from "../../settings/settings.ts";
 import { resources } from "../resources.ts";
-import { AccountRights } from "./account-rights.ts";
-import { readVariables } from "./container-variables.ts";
+import { AccountPermissions } from "./account-permissions.ts";
+import { readContainerEnv } from "./container-variables.ts";
 import { type OrForbidden, type UserReader, forbidden } from "./user-reader.ts";
 
 /** The chart and the plain manifests give this label to each of their objects. */
@@ -37,84 +37,86 @@ export interface Install {
   readonly shards: readonly InstalledShard[];
   readonly settings: Pick<Settings, "name" | "requireSecretLabel" | "appMetrics" | "repositoryPolicy" | "agentCheckinIntervalMs">;
   /** Signalman's own account on GitHub. `secretName` is "" if the Pods expect no Secret. */
-  readonly gitHub: OrForbidden<{ readonly site: Site; readonly hasCredentials: boolean; readonly secretName: string }>;
-  readonly rights: AccountRights;
+  readonly gitHub: OrForbidden<{ readonly site: HostUrls; readonly hasCredentials: boolean; readonly secretName: string }>;
+  readonly permissions: AccountPermissions;
 }
 
 /** One for each namespace in which a Deployment runs `signalman run`. `namespace` is "" for all. */
 export async function readInstalls(reader: UserReader, namespace: string): Promise<OrForbidden<readonly Install[]>> {
-  const keeps = (it: RawObject) => argsOf(containerOf(it))[0] === "run";
-  const listed = await reader.list(resources.deployments, { namespace, labelSelector: installSelector, keeps });
+  const filter = (it: RawObject) => getArgs(getMainContainer(it))[0] === "run";
+  const listed = await reader.list(resources.deployments, { namespace, labelSelector: installSelector, filter });
   if (listed === forbidden) return forbidden;
   const all = await Promise.all(listed.map((it) => readDeployment(reader, it)));
   const watchers = all.filter((it) => it.settings.watcher);
-  return [...Map.groupBy(watchers, (it) => it.namespace).values()].flatMap((it) => installOf(reader, it) ?? []);
+  return [...Map.groupBy(watchers, (it) => it.namespace).values()].flatMap((it) => buildInstall(reader, it) ?? []);
 }
 
 /** The Helm release of an object, and whether Fleet deploys that. `release` is "" if Helm does not manage the object. */
-export function managerOf({ metadata }: RawObject): Pick<Install, "namespace" | "release" | "isFromGit"> {
-  const { annotations, labels } = objectOf(metadata);
+export function getHelmRelease({ metadata }: RawObject): Pick<Install, "namespace" | "release" | "isFromGit"> {
+  const { annotations, labels } = toObject(metadata);
   return {
-    namespace: nameOf(objectOf(annotations)["meta.helm.sh/release-namespace"]),
-    release: nameOf(objectOf(annotations)["meta.helm.sh/release-name"]),
-    isFromGit: "objectset.rio.cattle.io/hash" in objectOf(labels),
+    namespace: toName(toObject(annotations)["meta.helm.sh/release-namespace"]),
+    release: toName(toObject(annotations)["meta.helm.sh/release-name"]),
+    isFromGit: "objectset.rio.cattle.io/hash" in toObject(labels),
   };
 }
 
-function installOf(reader: UserReader, watchers: readonly Awaited<ReturnType<typeof readDeployment>>[]): Install | null {
+function buildInstall(reader: UserReader, watchers: readonly Awaited<ReturnType<typeof readDeployment>>[]): Install | null {
   const main = watchers.find((it) => it.settings.shardId === "") ?? watchers[0];
   if (main === undefined) return null;
   const { object, namespace, settings, isComplete } = main;
-  const serviceAccount = nameOf(podOf(object)["serviceAccountName"]) || "default";
-  const [source] = listOf(containerOf(object)["envFrom"]);
+  const serviceAccount = toName(getPodSpec(object)["serviceAccountName"]) || "default";
+  const [source] = toArray(getMainContainer(object)["envFrom"]);
   const { name, requireSecretLabel, appMetrics, repositoryPolicy, agentCheckinIntervalMs, appId, gitHubToken } = settings;
-  const secretName = nameOf(objectOf(objectOf(source)["secretRef"])["name"]);
-  const { annotations, managedFields } = objectOf(object["metadata"]);
+  const secretName = toName(toObject(toObject(source)["secretRef"])["name"]);
+  const { annotations, managedFields } = toObject(object["metadata"]);
   return {
-    ...managerOf(object),
-    isSubchart: "signalman.dev/subchart" in objectOf(annotations),
-    isByHelm4: listOf(managedFields).some((it) => objectOf(it)["manager"] === "helm" && objectOf(it)["operation"] === "Apply"),
+    ...getHelmRelease(object),
+    isSubchart: "signalman.dev/subchart" in toObject(annotations),
+    isByHelm4: toArray(managedFields).some((it) => toObject(it)["manager"] === "helm" && toObject(it)["operation"] === "Apply"),
     namespace,
     serviceAccount,
-    shards: watchers.map((it) => shardOf(it.object, it.settings.shardId)),
+    shards: watchers.map((it) => toInstalledShard(it.object, it.settings.shardId)),
     settings: { name, requireSecretLabel, appMetrics, repositoryPolicy, agentCheckinIntervalMs },
-    gitHub: isComplete ? { site: ownSite(settings), hasCredentials: appId !== 0 || gitHubToken !== "", secretName } : forbidden,
-    rights: new AccountRights(reader, { namespace, name: serviceAccount }),
+    gitHub: isComplete
+      ? { site: getOwnGitHubUrls(settings), hasCredentials: appId !== 0 || gitHubToken !== "", secretName }
+      : forbidden,
+    permissions: new AccountPermissions(reader, { namespace, name: serviceAccount }),
   };
 }
 
 async function readDeployment(reader: UserReader, object: RawObject) {
-  const namespace = nameOf(objectOf(object["metadata"])["namespace"]);
-  const container = containerOf(object);
-  const { env, isComplete } = await readVariables(reader, container, namespace);
-  return { object, namespace, isComplete, settings: settingsOfRun({ args: argsOf(container).slice(1), env }) };
+  const namespace = toName(toObject(object["metadata"])["namespace"]);
+  const container = getMainContainer(object);
+  const { env, isComplete } = await readContainerEnv(reader, container, namespace);
+  return { object, namespace, isComplete, settings: readRunSettings({ args: getArgs(container).slice(1), env }) };
 }
 
-function shardOf({ metadata, spec, status }: RawObject, shard: string): InstalledShard {
-  const { replicas = 1, selector } = objectOf(spec);
-  const labels = Object.entries(objectOf(objectOf(selector)["matchLabels"]));
-  const conditions = listOf(objectOf(status)["conditions"]).map(objectOf);
+function toInstalledShard({ metadata, spec, status }: RawObject, shard: string): InstalledShard {
+  const { replicas = 1, selector } = toObject(spec);
+  const labels = Object.entries(toObject(toObject(selector)["matchLabels"]));
+  const conditions = toArray(toObject(status)["conditions"]).map(toObject);
   const rejection = conditions.find((it) => it["reason"] === "FailedCreate")?.["message"];
   return {
     shard,
-    deployment: nameOf(objectOf(metadata)["name"]),
-    replicas: numberOf(replicas),
-    readyReplicas: numberOf(objectOf(status)["readyReplicas"]),
-    podSelector: labels.map(([key, value]) => `${key}=${nameOf(value)}`).join(),
+    deployment: toName(toObject(metadata)["name"]),
+    replicas: toNumber(replicas),
+    readyReplicas: toNumber(toObject(status)["readyReplicas"]),
+    podSelector: labels.map(([key, value]) => `${key}=${toName(value)}`).join(),
     podRejection: typeof rejection === "string" ? rejection : "",
   };
 }
 
-function podOf({ spec }: RawObject): RawObject {
-  return objectOf(objectOf(objectOf(spec)["template"])["spec"]);
+function getPodSpec({ spec }: RawObject): RawObject {
+  return toObject(toObject(toObject(spec)["template"])["spec"]);
 }
 
 /** A service mesh or a policy may have added other containers. */
-function containerOf(deployment: RawObject): RawObject {
-  const containers = listOf(podOf(deployment)["containers"]).map(objectOf);
+function getMainContainer(deployment: RawObject): RawObject {
+  const containers = toArray(getPodSpec(deployment)["containers"]).map(toObject);
   return containers.find((it) => it["name"] === "signalman") ?? containers[0] ?? {};
 }
 
-function argsOf({ args }: RawObject): readonly string[] {
-  return listOf(args).map(String);
+function getArgs({ args }: RawObject): readonly string[] {
+  return toArray(args).map(String);
 }

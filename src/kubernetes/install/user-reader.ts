@@ -1,18 +1,18 @@
-import { type RawObject, objectOf } from "../../core/fleet/raw-value.ts";
+import { type RawObject, toObject } from "../../core/fleet/raw-value.ts";
 import type { KubernetesClient } from "../client.ts";
 import { hasStatus } from "../kubernetes-error.ts";
 import { listEach } from "../list-each.ts";
-import { type KubernetesAddress, type KubernetesResource, resourcePath } from "../resource-path.ts";
+import { type KubernetesAddress, type KubernetesResource, toResourcePath } from "../resource-path.ts";
 
 /** The answer if the user may not read something. It is never the same as "there is none". */
 export const forbidden = "forbidden";
 export type OrForbidden<Value> = Value | typeof forbidden;
 
-interface Listed {
+interface ListFilter {
   readonly namespace?: string;
   readonly labelSelector?: string;
   /** Only the objects that pass are kept. */
-  readonly keeps?: (object: RawObject) => boolean;
+  readonly filter?: (object: RawObject) => boolean;
 }
 
 /** Reads with a user's own rights, and only by GET. A refusal is an answer. Any other failure throws KubernetesError. */
@@ -28,8 +28,9 @@ export class UserReader {
 
   /** null if the object or its kind does not exist. Each object is requested once. */
   get(resource: KubernetesResource, address: KubernetesAddress): Promise<OrForbidden<RawObject | null>> {
-    const path = resourcePath(resource, address);
-    const read = () => this.client.get(path, { signal: this.signal }).then(objectOf, (error: unknown) => answerFor(error, null));
+    const path = toResourcePath(resource, address);
+    const read = () =>
+      this.client.get(path, { signal: this.signal }).then(toObject, (error: unknown) => toForbiddenOrAbsent(error, null));
     const object = this.#objects.get(path) ?? read();
     this.#objects.set(path, object);
     return object;
@@ -38,20 +39,20 @@ export class UserReader {
   /** Empty if the kind does not exist. */
   async list(
     resource: KubernetesResource,
-    { keeps = () => true, ...where }: Listed = {},
+    { filter = () => true, ...where }: ListFilter = {},
   ): Promise<OrForbidden<readonly RawObject[]>> {
     const kept: RawObject[] = [];
-    const onItem = (item: unknown) => void (keeps(objectOf(item)) && kept.push(objectOf(item)));
+    const onItem = (item: unknown) => void (filter(toObject(item)) && kept.push(toObject(item)));
     try {
       await listEach(this.client, { resource, ...where, onItem }, this.signal);
       return kept;
     } catch (error) {
-      return answerFor(error, []);
+      return toForbiddenOrAbsent(error, []);
     }
   }
 }
 
-function answerFor<Absent>(error: unknown, absent: Absent): OrForbidden<Absent> {
+function toForbiddenOrAbsent<Absent>(error: unknown, absent: Absent): OrForbidden<Absent> {
   if (hasStatus(error, 403)) return forbidden;
   if (hasStatus(error, 404)) return absent;
   throw error;

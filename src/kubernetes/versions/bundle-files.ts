@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { posix } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { parseDocument } from "yaml";
-import { type RawObject, objectOf } from "../../core/fleet/raw-value.ts";
+import { type RawObject, toObject } from "../../core/fleet/raw-value.ts";
 
 /** What is unpacked, and what is parsed as YAML, of one Bundle. Parsing takes about a millisecond for 2 kB, and blocks the process. */
 const unpackedBytesMax = 4_194_304;
@@ -26,7 +26,7 @@ export class BundleFiles {
   #stepsLeft = stepsMax;
 
   constructor(resources: readonly unknown[]) {
-    const named = resources.map(objectOf).flatMap((it) => (typeof it["name"] === "string" ? [[it["name"], it] as const] : []));
+    const named = resources.map(toObject).flatMap((it) => (typeof it["name"] === "string" ? [[it["name"], it] as const] : []));
     this.#resources = new Map(named);
   }
 
@@ -42,15 +42,15 @@ export class BundleFiles {
     return this.#resources.has(name);
   }
 
-  text(name: string): string {
-    const text = this.#texts.get(name) ?? this.#decoded(name);
+  readText(name: string): string {
+    const text = this.#texts.get(name) ?? this.#decode(name);
     this.#texts.set(name, text);
     this.spend(1 + text.length / 200);
     return text;
   }
 
   /** A hash of the file as the Bundle has it. Nothing is unpacked. */
-  hashOf(name: string): string {
+  getHash(name: string): string {
     const { content } = this.#resources.get(name) ?? {};
     return hash("sha256", typeof content === "string" ? content : "", "base64url");
   }
@@ -68,17 +68,17 @@ export class BundleFiles {
     return this.#parsed.get(text);
   }
 
-  object(name: string): RawObject {
-    return objectOf(this.parse(this.text(name)));
+  readObject(name: string): RawObject {
+    return toObject(this.parse(this.readText(name)));
   }
 
-  documentsOf(text: string): readonly string[] {
+  splitDocuments(text: string): readonly string[] {
     const documents = text.split(/^---(?=\s|$)/m);
     this.spend(documents.length);
     return documents;
   }
 
-  #decoded(name: string): string {
+  #decode(name: string): string {
     const { content = "", encoding = "" } = this.#resources.get(name) ?? { content: null };
     if (typeof content !== "string") throw new Error("the Bundle lacks a file");
     if (encoding === "") return content;
@@ -90,6 +90,6 @@ export class BundleFiles {
 }
 
 /** A path as a Bundle names its files. */
-export function pathOf(...parts: readonly unknown[]): string {
+export function joinPath(...parts: readonly unknown[]): string {
   return posix.join(".", ...parts.map((it) => (typeof it === "string" ? it : "")), ".");
 }

@@ -3,10 +3,10 @@ import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
 import type { RawObject } from "../../core/fleet/raw-value.ts";
-import { variantOf } from "../../core/fleet/version.ts";
-import { KnownVersions, contentOf } from "./bundle-versions.ts";
+import { computeVariant } from "../../core/fleet/version.ts";
+import { BundleContentCache, readBundleContent } from "./bundle-versions.ts";
 
-const versionsOf = (bundle: RawObject) => contentOf(bundle).versions;
+const versionsOf = (bundle: RawObject) => readBundleContent(bundle).versions;
 
 type Files = Readonly<Record<string, string | object>>;
 
@@ -21,7 +21,7 @@ function specOf(files: Files, more: object = {}) {
 }
 
 function shown(spec: object, options = {}): string {
-  const versions = versionsOf({ spec })?.[variantOf(options)] ?? [];
+  const versions = versionsOf({ spec })?.[computeVariant(options)] ?? [];
   return versions.map((it) => `${it.kind === "chart" ? "chart " : ""}${it.name} ${it.version}`).join(", ");
 }
 
@@ -158,12 +158,12 @@ test.each<[string, (count: number) => Files]>([
 });
 
 test("a Bundle's files are read once for each generation", () => {
-  const known = new KnownVersions();
+  const known = new BundleContentCache();
   const bundle = (generation: number, tag: number) => ({
     metadata: { uid: "u", generation },
     spec: specOf({ "a.yaml": deployment(`web:${tag}`) }),
   });
-  const read = [bundle(1, 1), bundle(1, 2), bundle(2, 3)].map((it) => known.of(it).versions?.[""]?.[0]?.version);
+  const read = [bundle(1, 1), bundle(1, 2), bundle(2, 3)].map((it) => known.get(it).versions?.[""]?.[0]?.version);
   expect(read).toEqual(["1", "1", "3"]);
 });
 
@@ -176,7 +176,7 @@ test.each<[string, Files, object?]>([
   ["a chart of CRDs", { ...emptyChart, "templates/a.yaml": `{{- if .Values.isOn }}\n---\n${stringify(crd)}{{- end }}` }],
   ["a kustomization", { "kustomization.yaml": { resources: ["a.yaml"] }, "a.yaml": crd }],
 ])("only configuration: %s", (_name, files) => {
-  expect(contentOf({ spec: specOf(files) }).isConfiguration).toBe(true);
+  expect(readBundleContent({ spec: specOf(files) }).isConfiguration).toBe(true);
 });
 
 test.each<[string, Files, object?]>([
@@ -192,7 +192,7 @@ test.each<[string, Files, object?]>([
   ["kustomize's charts", { "kustomization.yaml": { helmCharts: [{ name: "web" }] } }],
   ["no files", {}, { resources: [] }],
 ])("may run something: %s", (_name, files, more) => {
-  expect(contentOf({ spec: specOf({ "crd.yaml": crd, ...files }, more) }).isConfiguration).toBeUndefined();
+  expect(readBundleContent({ spec: specOf({ "crd.yaml": crd, ...files }, more) }).isConfiguration).toBeUndefined();
 });
 
 test.each<[string, Files, string | undefined]>([
@@ -203,5 +203,5 @@ test.each<[string, Files, string | undefined]>([
   ["kustomize", { "kustomization.yaml": {} }, undefined],
 ])("the image that a tag in values is for, beside %s", (_name, files, name) => {
   const spec = specOf({ ...emptyChart, "templates/a.yaml": "image: acme/web:{{ .Values.tag }}", ...files }, { valuesHash: "a" });
-  expect(contentOf({ spec }).taggedImage?.name).toBe(name);
+  expect(readBundleContent({ spec }).taggedImage?.name).toBe(name);
 });

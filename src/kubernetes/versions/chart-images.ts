@@ -1,6 +1,6 @@
-import { type RawObject, listOf, objectOf } from "../../core/fleet/raw-value.ts";
-import { type TaggedImage, imageParts } from "../../core/fleet/version.ts";
-import { type BundleFiles, pathOf } from "./bundle-files.ts";
+import { type RawObject, toArray, toObject } from "../../core/fleet/raw-value.ts";
+import { type TaggedImage, parseImageReference } from "../../core/fleet/version.ts";
+import { type BundleFiles, joinPath } from "./bundle-files.ts";
 import type { Container } from "./containers.ts";
 
 /*
@@ -9,104 +9,108 @@ import type { Container } from "./containers.ts";
  */
 
 /** The value of a term in a template; undefined if it is not certain. */
-type Reader = (term: string) => unknown;
+type TermReader = (term: string) => unknown;
 
 const actionOrImage = /\{\{-?\s*(if|range|with|define|block|else|end)\b([^{}]*)\}\}|^[ -]*image: +(\S.{0,299})$/gm;
 
 /** The images of a chart's own templates. With `isOverridden`, other values than the chart's may be in use, so none is read. */
-export function chartImages(
+export function readChartImages(
   folder: string,
   { files, isOverridden }: { files: BundleFiles; isOverridden: boolean },
 ): readonly Container[] {
-  const read = readerOf(folder, { files, isOverridden });
-  return templatesOf(folder, files)
+  const read = createTermReader(folder, { files, isOverridden });
+  return listChartTemplates(folder, files)
     .filter((it) => /\.ya?ml$/.test(it))
-    .flatMap((it) => imagesIn(files.text(it), read, files))
-    .map((image) => ({ workload: "", name: "", image: imageParts(image) }));
+    .flatMap((it) => findImages(files.readText(it), read, files))
+    .map((image) => ({ workload: "", name: "", image: parseImageReference(image) }));
 }
 
 /** The only image of a chart whose tag values can set. Every `image:` line counts here, under whatever condition it stands. */
-export function taggedImageOf(folder: string, files: BundleFiles): TaggedImage | undefined {
+export function findTaggedImage(folder: string, files: BundleFiles): TaggedImage | undefined {
   if (hasSubcharts(folder, files)) return undefined;
   const [certain, byDefault] = [
-    readerOf(folder, { files, isOverridden: true }),
-    readerOf(folder, { files, isOverridden: false }),
+    createTermReader(folder, { files, isOverridden: true }),
+    createTermReader(folder, { files, isOverridden: false }),
   ];
-  const lines = templatesOf(folder, files).flatMap((it) => files.text(it).match(/(?<=image"?:).{0,300}/gi) ?? []);
+  const lines = listChartTemplates(folder, files).flatMap((it) => files.readText(it).match(/(?<=image"?:).{0,300}/gi) ?? []);
   files.spend(lines.length * 30);
-  const open = lines.filter((it) => !rendered(it, certain));
-  const [written, ...others] = new Set(open.map((it) => /^["']?(.+):\{\{[^{}]*tag\b[^{}]*\}\}["']?$/i.exec(it.trim())?.[1]));
-  if (written === undefined || others.length > 0) return undefined;
-  const name = rendered(written, byDefault);
-  return name ? { name, ...(rendered(written, certain) === null && { isDefault: true }) } : undefined;
+  const unresolved = lines.filter((it) => !renderLine(it, certain));
+  const [nameTemplate, ...others] = new Set(
+    unresolved.map((it) => /^["']?(.+):\{\{[^{}]*tag\b[^{}]*\}\}["']?$/i.exec(it.trim())?.[1]),
+  );
+  if (nameTemplate === undefined || others.length > 0) return undefined;
+  const name = renderLine(nameTemplate, byDefault);
+  return name ? { name, ...(renderLine(nameTemplate, certain) === null && { isDefault: true }) } : undefined;
 }
 
 export function hasSubcharts(folder: string, files: BundleFiles): boolean {
   const { names } = files;
-  const prefix = `${pathOf(folder, "charts")}/`;
+  const prefix = `${joinPath(folder, "charts")}/`;
   files.spend(names.length / 10);
   return (
-    names.some((it) => it.startsWith(prefix)) || listOf(files.object(pathOf(folder, "Chart.yaml"))["dependencies"]).length > 0
+    names.some((it) => it.startsWith(prefix)) ||
+    toArray(files.readObject(joinPath(folder, "Chart.yaml"))["dependencies"]).length > 0
   );
 }
 
-export function templatesOf(folder: string, files: BundleFiles): readonly string[] {
-  const templates = `${pathOf(folder, "templates")}/`;
+export function listChartTemplates(folder: string, files: BundleFiles): readonly string[] {
+  const templates = `${joinPath(folder, "templates")}/`;
   return files.names.filter((it) => it.startsWith(templates) && !it.startsWith(`${templates}tests/`));
 }
 
-function readerOf(folder: string, { files, isOverridden }: { files: BundleFiles; isOverridden: boolean }): Reader {
-  const chart = files.object(pathOf(folder, "Chart.yaml"));
-  const valuesFile = pathOf(folder, "values.yaml");
+function createTermReader(folder: string, { files, isOverridden }: { files: BundleFiles; isOverridden: boolean }): TermReader {
+  const chart = files.readObject(joinPath(folder, "Chart.yaml"));
+  const valuesFile = joinPath(folder, "values.yaml");
   let values: RawObject | undefined;
   return (term) => {
     const [, root, path = ""] = /^\$?\.(Values|Chart)\.([\w.]+)$/.exec(term) ?? [];
     if (root === undefined) return /^"([^"\\]*)"$/.exec(term)?.[1];
     if (root === "Chart") return chart[path.charAt(0).toLowerCase() + path.slice(1)];
     if (isOverridden || !files.has(valuesFile)) return undefined;
-    values ??= files.object(valuesFile);
-    return path.split(".").reduce<unknown>((parent, key) => ownField(objectOf(parent), key), values);
+    values ??= files.readObject(valuesFile);
+    return path.split(".").reduce<unknown>((parent, key) => getOwnField(toObject(parent), key), values);
   };
 }
 
-function ownField(object: RawObject, key: string): unknown {
+function getOwnField(object: RawObject, key: string): unknown {
   return Object.hasOwn(object, key) ? (object[key] ?? "") : "";
 }
 
-function imagesIn(template: string, read: Reader, files: BundleFiles): readonly string[] {
+function findImages(template: string, read: TermReader, files: BundleFiles): readonly string[] {
   if (!template.includes("ontainers:")) return [];
   const [first = "", ...commented] = template.split(/\{\{-? ?\/\*/);
   const text = first + commented.map((it) => it.slice(it.indexOf("*/") + 2)).join("");
   /** For each open block, whether it and all around it are certain to be rendered. */
   const blocks: boolean[] = [];
   const images: string[] = [];
-  for (const document of files.documentsOf(text)) {
+  for (const document of files.splitDocuments(text)) {
     const isWorkload =
       document.includes("ontainers:") && !/^kind: *(?:ConfigMap|Secret)|helm\.sh\/hook"?: *"?test/m.test(document);
     for (const [, keyword, condition = "", image] of document.matchAll(actionOrImage)) {
       files.spend(1 + (image ?? condition).length / 10);
       if (keyword === "end" || keyword === "else") blocks.pop();
       const isRendered = blocks.at(-1) ?? true;
-      if (image !== undefined && isRendered && isWorkload) images.push(rendered(image, read) ?? "");
-      if (keyword !== undefined && keyword !== "end") blocks.push(isRendered && keyword === "if" && holds(condition, read));
+      if (image !== undefined && isRendered && isWorkload) images.push(renderLine(image, read) ?? "");
+      if (keyword !== undefined && keyword !== "end")
+        blocks.push(isRendered && keyword === "if" && isConditionTrue(condition, read));
     }
   }
   return images;
 }
 
-function holds(condition: string, read: Reader): boolean {
+function isConditionTrue(condition: string, read: TermReader): boolean {
   return read(condition.replace(/-$/, "").trim()) === true;
 }
 
-function rendered(line: string, read: Reader): string | null {
-  const parts = line.split(/\{\{-?|-?\}\}/).map((it, index) => (index % 2 === 0 ? it : evaluated(it, read)));
+function renderLine(line: string, read: TermReader): string | null {
+  const parts = line.split(/\{\{-?|-?\}\}/).map((it, index) => (index % 2 === 0 ? it : evaluatePipeline(it, read)));
   if (parts.includes(null)) return null;
   const [scalar = ""] = parts.join("").split(" #", 1);
   return scalar.trim().replace(/^(["'])(.*)\1$/, "$2");
 }
 
 /** A term, `default A B`, or either in a pipeline of `default`, `quote` and `toString`. */
-function evaluated(pipeline: string, read: Reader): string | null {
+function evaluatePipeline(pipeline: string, read: TermReader): string | null {
   let value: unknown;
   for (const [index, command] of pipeline.split("|").entries()) {
     const [name = "", ...terms] = command.trim().split(/\s+/);

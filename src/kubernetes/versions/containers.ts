@@ -1,6 +1,6 @@
-import { shortImageName } from "../../core/fleet/image-name.ts";
-import { type ImageParts, imageParts } from "../../core/fleet/version.ts";
-import { type RawObject, listOf, nameOf, objectOf } from "../../core/fleet/raw-value.ts";
+import { getShortImageName } from "../../core/fleet/image-name.ts";
+import { type ImageParts, parseImageReference } from "../../core/fleet/version.ts";
+import { type RawObject, toArray, toName, toObject } from "../../core/fleet/raw-value.ts";
 import type { BundleFiles } from "./bundle-files.ts";
 
 /** A container of a Pod's template. */
@@ -14,37 +14,40 @@ export interface Container {
 }
 
 /** The containers of the manifests in a file. Only documents that may have some are parsed. */
-export function containersIn(text: string, files: BundleFiles): readonly Container[] {
-  const mayHaveSome = (it: string) => /ontainers"?:/.test(it) && it.includes("image") && !/^kind: CustomResourceDef/m.test(it);
+export function parseContainers(text: string, files: BundleFiles): readonly Container[] {
+  const mayHaveContainers = (it: string) =>
+    /ontainers"?:/.test(it) && it.includes("image") && !/^kind: CustomResourceDef/m.test(it);
   const mayBeChart = (it: string) => it.includes("helm.cattle.io/") && /kind"?: *["']?HelmChart\b/.test(it);
   const objects = files
-    .documentsOf(text)
-    .filter((it) => mayHaveSome(it) || (mayBeChart(it) && !/^kind: CustomResourceDef/m.test(it)))
-    .map((it) => objectOf(files.parse(it)));
-  const found = objects.flatMap((it) => (it["kind"] === "List" ? listOf(it["items"]).map(objectOf) : [it])).flatMap(containersOf);
+    .splitDocuments(text)
+    .filter((it) => mayHaveContainers(it) || (mayBeChart(it) && !/^kind: CustomResourceDef/m.test(it)))
+    .map((it) => toObject(files.parse(it)));
+  const found = objects
+    .flatMap((it) => (it["kind"] === "List" ? toArray(it["items"]).map(toObject) : [it]))
+    .flatMap(getContainers);
   files.spend(found.length);
   return found;
 }
 
 /** Pods, CronJobs, and all workloads with a Pod's template in the usual place. */
-function containersOf({ apiVersion, kind, metadata, spec }: RawObject): readonly Container[] {
-  const below = (parent: unknown, name: string) => objectOf(objectOf(parent)[name])["spec"] ?? parent;
-  const pod = objectOf(below(below(spec, "jobTemplate"), "template"));
-  const workload = `${nameOf(kind)}/${nameOf(objectOf(metadata)["name"])}`;
-  if (kind === "HelmChart" && nameOf(apiVersion).startsWith("helm.cattle.io/")) {
-    const { chart, version = "" } = objectOf(spec);
+function getContainers({ apiVersion, kind, metadata, spec }: RawObject): readonly Container[] {
+  const getNestedSpec = (parent: unknown, name: string) => toObject(toObject(parent)[name])["spec"] ?? parent;
+  const pod = toObject(getNestedSpec(getNestedSpec(spec, "jobTemplate"), "template"));
+  const workload = `${toName(kind)}/${toName(toObject(metadata)["name"])}`;
+  if (kind === "HelmChart" && toName(apiVersion).startsWith("helm.cattle.io/")) {
+    const { chart, version = "" } = toObject(spec);
     // A version that YAML reads as a number is a range to Helm.
-    const image = { name: shortImageName(nameOf(chart)), tag: typeof version === "string" ? version : "*", digest: "" };
+    const image = { name: getShortImageName(toName(chart)), tag: typeof version === "string" ? version : "*", digest: "" };
     return [{ workload, name: "", image, isChart: true }];
   }
-  return [...listOf(pod["containers"]), ...listOf(pod["initContainers"])]
-    .map(objectOf)
+  return [...toArray(pod["containers"]), ...toArray(pod["initContainers"])]
+    .map(toObject)
     .filter((it) => it["image"] !== undefined)
-    .map((it) => ({ workload, name: nameOf(it["name"]), image: imageParts(nameOf(it["image"])) }));
+    .map((it) => ({ workload, name: toName(it["name"]), image: parseImageReference(toName(it["image"])) }));
 }
 
 /** Applies a strategic merge patch. Throws for any other patch that may change or remove an image. */
-export function patched(containers: readonly Container[], patch: string, files: BundleFiles): readonly Container[] {
+export function applyContainerPatch(containers: readonly Container[], patch: string, files: BundleFiles): readonly Container[] {
   const isOpaque = /\$patch|path"?: *["']?\/spec(?:\/\w+){0,4}\/\w*ontainers(?:\/[\d-]+(?:\/image)?)?["']?\s*(?:[,}]|$)/m.test(
     patch,
   );
@@ -52,32 +55,34 @@ export function patched(containers: readonly Container[], patch: string, files: 
   const workloads = new Set(containers.map((it) => it.workload));
   // An overlay's patch is for the file of its name, and need not name that file's only workload.
   const [only = ""] = workloads.size === 1 ? workloads : [];
-  const changes = containersIn(patch, files).map((it) => (it.workload.endsWith("/") ? { ...it, workload: only } : it));
+  const changes = parseContainers(patch, files).map((it) => (it.workload.endsWith("/") ? { ...it, workload: only } : it));
   files.spend(containers.length * (1 + changes.length / 10));
   if (changes.some((it) => !workloads.has(it.workload))) throw new Error("a patch names no known workload");
   const isSame = (one: Container) => (other: Container) => one.workload === other.workload && one.name === other.name;
   const hidesVersion = !changes.some((it) => it.isChart) && /\/spec\/version|[\s{"]version"?:/.test(patch);
-  const after = (it: Container): Container => {
+  const applyChange = (it: Container): Container => {
     const change = changes.find(isSame(it));
     if (it.isChart !== true) return change ?? it;
     const tag = hidesVersion ? "" : change?.image.tag || it.image.tag;
     return { ...it, image: { ...it.image, name: change?.image.name || it.image.name, tag } };
   };
-  return [...containers.map(after), ...changes.filter((it) => !containers.some(isSame(it)))];
+  return [...containers.map(applyChange), ...changes.filter((it) => !containers.some(isSame(it)))];
 }
 
 /** The containers of a Bundle that is neither a chart nor for kustomize, after Fleet's `yaml.overlays`. */
-export function plainContainers(files: BundleFiles, overlays: readonly string[]): readonly Container[] {
-  const ofOthers = files.names.flatMap((it) => /^(.+\/)(?:Chart\.yaml|fleet\.ya?ml)$/.exec(it)?.[1] ?? []);
-  files.spend((files.names.length * (ofOthers.length + overlays.length)) / 50);
-  const names = files.names.filter((name) => /\.(?:ya?ml|json)$/.test(name) && !ofOthers.some((it) => name.startsWith(it)));
-  const read = (name: string) => containersIn(files.text(name), files);
+export function readPlainContainers(files: BundleFiles, overlays: readonly string[]): readonly Container[] {
+  const otherBundleFolders = files.names.flatMap((it) => /^(.+\/)(?:Chart\.yaml|fleet\.ya?ml)$/.exec(it)?.[1] ?? []);
+  files.spend((files.names.length * (otherBundleFolders.length + overlays.length)) / 50);
+  const names = files.names.filter(
+    (name) => /\.(?:ya?ml|json)$/.test(name) && !otherBundleFolders.some((it) => name.startsWith(it)),
+  );
+  const read = (name: string) => parseContainers(files.readText(name), files);
   const byFile = new Map(names.filter((it) => !it.startsWith("overlays/")).map((it) => [it, read(it)]));
   for (const folder of overlays.map((it) => `overlays/${it}/`))
     for (const name of names.filter((it) => it.startsWith(folder))) {
       const base = name.slice(folder.length).replace(/_patch\.(?=\w+$)/, ".");
       const isPatch = base !== name.slice(folder.length);
-      byFile.set(base, isPatch ? patched(byFile.get(base) ?? [], files.text(name), files) : read(name));
+      byFile.set(base, isPatch ? applyContainerPatch(byFile.get(base) ?? [], files.readText(name), files) : read(name));
     }
   return [...byFile.values()].flat();
 }

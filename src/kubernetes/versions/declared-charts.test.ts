@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
-import { contentOf } from "./bundle-versions.ts";
+import { readBundleContent } from "./bundle-versions.ts";
 
 type Files = Readonly<Record<string, string | object>>;
 
 function shown(files: Files): string {
   const resources = Object.entries(files).map(([name, it]) => ({ name, content: typeof it === "string" ? it : stringify(it) }));
-  const versions = contentOf({ metadata: { name: "town-apps-wiki" }, spec: { resources } }).versions?.[""] ?? [];
+  const versions = readBundleContent({ metadata: { name: "town-apps-wiki" }, spec: { resources } }).versions?.[""] ?? [];
   return versions.map((it) => `${it.name} ${it.version}`).join(", ");
 }
 

@@ -1,8 +1,8 @@
 import { posix } from "node:path";
-import { listOf } from "../../core/fleet/raw-value.ts";
-import { type BundleFiles, pathOf } from "./bundle-files.ts";
+import { toArray } from "../../core/fleet/raw-value.ts";
+import { type BundleFiles, joinPath } from "./bundle-files.ts";
 import { hasSubcharts } from "./chart-images.ts";
-import { kustomizationIn } from "./kustomized.ts";
+import { findKustomization } from "./kustomize.ts";
 
 /** The kinds that are known to run nothing, by API group. An operator may make Pods of any other. */
 const passiveKinds = new Set(
@@ -23,45 +23,45 @@ const passiveKinds = new Set(
 );
 
 /** Comments, and the actions of a template that print nothing. */
-const silentLine = /^(?:#.*|\{\{-? ?(?:if|else|end|range|with)\b[^{}]*\}\})?$/;
+const noOutputLine = /^(?:#.*|\{\{-? ?(?:if|else|end|range|with)\b[^{}]*\}\})?$/;
 
 /** True if a Bundle has manifests, and all are known to run nothing. The files of all its targets count. It may throw. */
 export function isOnlyConfiguration(files: BundleFiles): boolean {
-  let hasSome = false;
+  let hasManifests = false;
   for (const name of files.names) {
     const [folder, base] = [posix.dirname(name), posix.basename(name)];
     if (base === "Chart.yaml") {
       if (hasSubcharts(folder, files)) return false;
-    } else if (name === kustomizationIn(folder, files)) {
+    } else if (name === findKustomization(folder, files)) {
       if (!readsOnlyManifests(name, files)) return false;
     } else if (isManifest(name, files)) {
-      const documents = files.documentsOf(files.text(name)).filter((it) => !isEmpty(it));
+      const documents = files.splitDocuments(files.readText(name)).filter((it) => !isEmpty(it));
       if (!documents.every(isPassive)) return false;
-      hasSome ||= documents.length > 0;
+      hasManifests ||= documents.length > 0;
     }
   }
-  return hasSome;
+  return hasManifests;
 }
 
 /** Helm renders a template of any extension. A packed chart counts too, so that it raises a doubt. */
 function isManifest(name: string, files: BundleFiles): boolean {
   const base = posix.basename(name);
   if (`/${name}`.includes("/templates/")) return !/^_.*\.tpl$|^NOTES\.txt$/.test(base);
-  const isValues = base.startsWith("values") && files.has(pathOf(posix.dirname(name), "Chart.yaml"));
+  const isValues = base.startsWith("values") && files.has(joinPath(posix.dirname(name), "Chart.yaml"));
   return /\.(?:ya?ml|json|tgz)$/.test(base) && !/^fleet\.ya?ml$/.test(base) && !isValues;
 }
 
 function readsOnlyManifests(name: string, files: BundleFiles): boolean {
-  const { resources, bases, components, ...others } = files.object(name);
-  const paths = [resources, bases, components].flatMap(listOf).map((it) => pathOf(posix.dirname(name), it));
+  const { resources, bases, components, ...others } = files.readObject(name);
+  const paths = [resources, bases, components].flatMap(toArray).map((it) => joinPath(posix.dirname(name), it));
   return (
     !Object.keys(others).some((it) => /^helm|^generators$/.test(it)) &&
-    paths.every((it) => (files.has(it) ? isManifest(it, files) : kustomizationIn(it, files) !== undefined))
+    paths.every((it) => (files.has(it) ? isManifest(it, files) : findKustomization(it, files) !== undefined))
   );
 }
 
 function isEmpty(document: string): boolean {
-  for (const [line] of document.matchAll(/\S.*/g)) if (!silentLine.test(line.trimEnd())) return false;
+  for (const [line] of document.matchAll(/\S.*/g)) if (!noOutputLine.test(line.trimEnd())) return false;
   return true;
 }
 
@@ -73,6 +73,6 @@ function isPassive(document: string): boolean {
   };
   const group = field("apiVersion").split("/").at(-2) ?? "";
   // An action that is not indented can print further objects.
-  const staysInside = (line: string) => silentLine.test(line.trimEnd()) || /\| ?n?indent [1-9]/.test(line);
+  const staysInside = (line: string) => noOutputLine.test(line.trimEnd()) || /\| ?n?indent [1-9]/.test(line);
   return passiveKinds.has(`${group}/${field("kind")}`) && (document.match(/^\{\{.*/gm) ?? []).every(staysInside);
 }

@@ -2,9 +2,9 @@ import { hash } from "node:crypto";
 import { expect, test } from "vitest";
 import { workload } from "../../../simulator/world/fleet-tree-of-files.ts";
 import { stripObject } from "../../commands/record/strip-object.ts";
-import { type RawObject, objectOf } from "../../core/fleet/raw-value.ts";
-import { variantOf } from "../../core/fleet/version.ts";
-import { contentOf } from "./bundle-versions.ts";
+import { type RawObject, toObject } from "../../core/fleet/raw-value.ts";
+import { computeVariant } from "../../core/fleet/version.ts";
+import { readBundleContent } from "./bundle-versions.ts";
 
 type Files = Readonly<Record<string, string>>;
 const stages = ["dev", "prod"];
@@ -14,8 +14,8 @@ function changedBy(path: string, files: Files, optionsOf: (stage: string) => Raw
   const digestsOf = (all: Files) => {
     const resources = Object.entries(all).map(([name, content]) => ({ name, content }));
     const bundle = { kind: "Bundle", spec: { resources, targets: stages.map(optionsOf) } };
-    expect(contentOf(objectOf(stripObject(bundle))).digests).toEqual(contentOf(bundle).digests);
-    return stages.map((it) => contentOf(bundle).digests?.[variantOf(optionsOf(it))]);
+    expect(readBundleContent(toObject(stripObject(bundle))).digests).toEqual(readBundleContent(bundle).digests);
+    return stages.map((it) => readBundleContent(bundle).digests?.[computeVariant(optionsOf(it))]);
   };
   const [before, after] = [digestsOf(files), digestsOf({ ...files, [path]: `${files[path] ?? ""}\n# more` })];
   return stages.filter((_, index) => before[index] === undefined || before[index] !== after[index]).join();
@@ -55,7 +55,7 @@ test("an overlay's patch need not name its workload", () => {
     { name: "web.yaml", content: workload("web", "app:1") },
     { name: "overlays/dev/web_patch.yaml", content: patch },
   ];
-  expect(Object.values(contentOf({ spec: { resources, yaml: { overlays: ["dev"] } } }).versions ?? {})).toMatchObject([
+  expect(Object.values(readBundleContent({ spec: { resources, yaml: { overlays: ["dev"] } } }).versions ?? {})).toMatchObject([
     [{ version: "2" }],
   ]);
 });

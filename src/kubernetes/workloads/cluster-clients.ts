@@ -2,19 +2,22 @@ import { readFile, stat } from "node:fs/promises";
 import type { KubeConfig } from "@kubernetes/client-node";
 import type { Clock } from "../../clock/clock.ts";
 import type { ClusterRecord } from "../../core/fleet/record.ts";
-import { contextNamesOf, rancherIdLabel } from "../../core/workloads/access.ts";
+import { listContextNames, rancherIdLabel } from "../../core/workloads/access.ts";
 import type { WorkloadRead } from "../../core/workloads/workload-reads.ts";
 import type { Settings } from "../../settings/settings-table.ts";
 import { KubernetesClient } from "../client.ts";
-import { Credentials, allowLoopback } from "../credentials.ts";
-import { loadKubeConfig } from "../load-kube-config.ts";
+import { KubernetesCredentials, allowLoopback } from "../credentials.ts";
+import { importKubeConfigClass } from "../load-kube-config.ts";
 import { readKubeconfig } from "../read-kubeconfig.ts";
 import { AccessFileError } from "./read-failure.ts";
 
-export type AccessSettings = Pick<Settings, "workloadWorkspaces" | "rancherUrl" | "rancherTokenFile" | "workloadKubeconfig">;
+export type WorkloadAccessSettings = Pick<
+  Settings,
+  "workloadWorkspaces" | "rancherUrl" | "rancherTokenFile" | "workloadKubeconfig"
+>;
 
 /** What one version of the operator's file holds. */
-interface Loaded {
+interface AccessFile {
   readonly token: string;
   readonly kubeconfig: KubeConfig | undefined;
   /** By Rancher's ID, or by context. */
@@ -23,13 +26,13 @@ interface Loaded {
 
 /** The clients for downstream clusters, from the operator's token or kubeconfig alone. The file may come late, and may change. */
 export class ClusterClients {
-  readonly #settings: AccessSettings;
+  readonly #settings: WorkloadAccessSettings;
   readonly #clock: Clock;
-  #file: { readonly version: string; readonly loaded: Promise<Loaded> } | undefined;
+  #file: { readonly version: string; readonly loaded: Promise<AccessFile> } | undefined;
   #library: Promise<typeof KubeConfig> | undefined;
   #contextNames: ReadonlySet<string> = new Set();
 
-  constructor(settings: AccessSettings, clock: Clock) {
+  constructor(settings: WorkloadAccessSettings, clock: Clock) {
     this.#settings = settings;
     this.#clock = clock;
   }
@@ -37,20 +40,23 @@ export class ClusterClients {
   /** See `WorkloadAccess.covers`. It knows a kubeconfig from its first use on. */
   covers(cluster: ClusterRecord): boolean {
     if (this.#settings.workloadKubeconfig === "") return cluster.labels[rancherIdLabel] !== undefined;
-    return contextNamesOf(cluster).some((it) => this.#contextNames.has(it));
+    return listContextNames(cluster).some((it) => this.#contextNames.has(it));
   }
 
-  async of({ cluster, rancherId }: Pick<WorkloadRead, "cluster" | "rancherId">): Promise<KubernetesClient> {
-    const [{ token, kubeconfig, clients }, Config] = await Promise.all([this.#current(), (this.#library ??= loadKubeConfig())]);
+  async getClient({ cluster, rancherId }: Pick<WorkloadRead, "cluster" | "rancherId">): Promise<KubernetesClient> {
+    const [{ token, kubeconfig, clients }, Config] = await Promise.all([
+      this.#loadIfChanged(),
+      (this.#library ??= importKubeConfigClass()),
+    ]);
     const { name, server, user } =
-      kubeconfig === undefined ? this.#throughRancher(rancherId, token) : contextOf(cluster, kubeconfig);
-    const known = clients.get(name);
-    if (known !== undefined) return known;
+      kubeconfig === undefined ? this.#getRancherContext(rancherId, token) : resolveContext(cluster, kubeconfig);
+    const cached = clients.get(name);
+    if (cached !== undefined) return cached;
     const config = new Config();
     config.loadFromClusterAndUser(server, user);
     allowLoopback(server);
     // The usual remedy is for the management cluster. `problemOf` adds the right one after it has cut the error.
-    const credentials = new Credentials(config, server.server, { clock: this.#clock, remedy: "" });
+    const credentials = new KubernetesCredentials(config, server.server, { clock: this.#clock, remedy: "" });
     const client = new KubernetesClient({ credentials, clock: this.#clock });
     clients.set(name, client);
     return client;
@@ -62,13 +68,13 @@ export class ClusterClients {
     await Promise.allSettled([...(loaded?.clients.values() ?? [])].map((it) => it.close()));
   }
 
-  #throughRancher(name: string, token: string) {
+  #getRancherContext(name: string, token: string) {
     if (name === "") throw new Error(`its Cluster needs the label ${rancherIdLabel}, with a unique ID`);
     const server = { name, server: `${this.#settings.rancherUrl}/k8s/clusters/${name}`, skipTLSVerify: false };
     return { name, server, user: { name, token } };
   }
 
-  async #current(): Promise<Loaded> {
+  async #loadIfChanged(): Promise<AccessFile> {
     const path = this.#settings.workloadKubeconfig || this.#settings.rancherTokenFile;
     const { ino, mtimeMs, size } = await stat(path).catch(() => {
       throw new AccessFileError(`${path} does not exist. Create the file, or the Secret that provides it`);
@@ -81,7 +87,7 @@ export class ClusterClients {
     return await this.#file.loaded;
   }
 
-  async #load(path: string): Promise<Loaded> {
+  async #load(path: string): Promise<AccessFile> {
     if (this.#settings.workloadKubeconfig === "") {
       const token = (await readFile(path, "utf8")).trim().replace(/^Bearer\s+/i, "");
       if (!/^[!-~]+$/.test(token))
@@ -100,8 +106,8 @@ export class ClusterClients {
 }
 
 /** The current context is never used, because it would answer for every cluster. */
-function contextOf(cluster: ClusterRecord, kubeconfig: KubeConfig) {
-  const names = contextNamesOf(cluster);
+function resolveContext(cluster: ClusterRecord, kubeconfig: KubeConfig) {
+  const names = listContextNames(cluster);
   const [context] = names.flatMap((it) => kubeconfig.getContextObject(it) ?? []);
   if (context === undefined)
     throw new Error(`the kubeconfig has no context for this cluster. Add a context named ${names.join(" or ")}`);

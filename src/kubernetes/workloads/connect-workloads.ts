@@ -1,9 +1,9 @@
 import { platformNamespaces } from "../../core/fleet/platform-namespace.ts";
 import type { WorkloadAccess } from "../../core/workloads/access.ts";
-import { type AccessSettings, ClusterClients } from "./cluster-clients.ts";
+import { type WorkloadAccessSettings, ClusterClients } from "./cluster-clients.ts";
 import { WorkloadReader, type WorkloadReaderOptions } from "./workload-reader.ts";
 
-export interface Workloads {
+export interface WorkloadConnection {
   readonly access: WorkloadAccess;
   readonly reader: Pick<WorkloadReader, "read">;
   close(): Promise<void>;
@@ -11,9 +11,9 @@ export interface Workloads {
 
 /** undefined if the operator has allowed nothing, which is the default. */
 export function connectWorkloads(
-  settings: AccessSettings,
-  options: Omit<WorkloadReaderOptions, "clientOf">,
-): Workloads | undefined {
+  settings: WorkloadAccessSettings,
+  options: Omit<WorkloadReaderOptions, "getClient">,
+): WorkloadConnection | undefined {
   const { workloadWorkspaces: named, rancherUrl, rancherTokenFile, workloadKubeconfig } = settings;
   if (rancherUrl === "" && workloadKubeconfig === "") return undefined;
   const clients = new ClusterClients(settings, options.clock);
@@ -25,7 +25,7 @@ export function connectWorkloads(
       rancherUrl,
       covers: hasCredentials ? (cluster) => clients.covers(cluster) : undefined,
     },
-    reader: new WorkloadReader({ ...options, clientOf: (read) => clients.of(read) }),
+    reader: new WorkloadReader({ ...options, getClient: (read) => clients.getClient(read) }),
     close: () => clients.close(),
   };
 }

@@ -4,9 +4,9 @@ import { KubernetesError } from "../kubernetes-error.ts";
 export class AccessFileError extends Error {}
 
 /** Only the first two mean that access is lost. A cluster may be offline, or be left out of the kubeconfig on purpose. */
-export type ReadFailure = "credentials" | "forbidden" | "other";
+export type WorkloadReadFailure = "credentials" | "forbidden" | "other";
 
-export function readFailureOf(error: unknown): ReadFailure {
+export function classifyReadFailure(error: unknown): WorkloadReadFailure {
   if (error instanceof AccessFileError) return "credentials";
   if (!(error instanceof KubernetesError)) return "other";
   if (error.status === 401 || error.reason === "NoCredentials") return "credentials";

@@ -4,12 +4,12 @@ import { clientWith } from "../../../test/support/workloads/downstream.ts";
 import { recordedObjects } from "../../../test/support/workloads/recorded.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
 import type { BundleDeploymentRecord } from "../../core/fleet/record.ts";
-import { writeSentence } from "../../core/message/sentences/sentence.ts";
-import { withFormerDetail } from "../../core/workloads/pod-cause.ts";
+import { formatSentence } from "../../core/message/sentences/sentence.ts";
+import { keepDetailedCause } from "../../core/workloads/pod-cause.ts";
 import type { WorkloadRead } from "../../core/workloads/workload-reads.ts";
 import type { KubernetesObject } from "../kubernetes-object.ts";
 import { WorkloadReader } from "./workload-reader.ts";
-import { readCause } from "../../core/released/cause.ts";
+import { parseCause } from "../../core/released/cause.ts";
 
 type Name = keyof typeof cases;
 interface Changes {
@@ -26,7 +26,7 @@ function read(name: Name, { edit, deployment, resource, purpose = "cause" }: Cha
   const object = { spec: { deploymentID: "id" }, status: { appliedDeploymentID: "id", nonReadyStatus: resources, resources } };
   const reader = new WorkloadReader({
     management: { get: async () => object as unknown as KubernetesObject },
-    clientOf: async () => clientWith(() => recordedObjects(name, edit)),
+    getClient: async () => clientWith(() => recordedObjects(name, edit)),
     clock: new VirtualClock(0),
   });
   const asked = { purpose, cluster: { displayName: "berlin" }, deployment: { deploymentId: "id", ...deployment } };
@@ -110,7 +110,7 @@ test("a kubelet that only backs off does not take the reason away", async () => 
   const bare = (await read("tag", replacing(/not found/g, ""))).cause!;
   const other = (await read("host")).cause!;
   expect(bare.text).toContain("cannot be pulled (seen");
-  expect([withFormerDetail(bare, whole), withFormerDetail(other, whole)]).toEqual([whole, other]);
+  expect([keepDetailedCause(bare, whole), keepDetailedCause(other, whole)]).toEqual([whole, other]);
 });
 
 test("the images are those of the template, unless Pods of an older revision are left", async () => {
@@ -123,11 +123,11 @@ test("the images are those of the template, unless Pods of an older revision are
 test("a status keeps the tag and the cause beside long names", async () => {
   const cause = await causeOf("tag", replacing(/127.0.0.1:5000/g, "123456789012.dkr.ecr.eu-central-1.amazonaws.com/acme"));
   const sentence = {
-    opening: "0/40 clusters ready, 40 updating",
+    prefix: "0/40 clusters ready, 40 updating",
     names: ["berlin", "lisbon"],
-    cause: readCause(`platform-applications-apps-storefront-web: ${cause}`),
+    cause: parseCause(`platform-applications-apps-storefront-web: ${cause}`),
   };
-  expect(writeSentence(sentence, 140)).toBe(
+  expect(formatSentence(sentence, 140)).toBe(
     "0/40 clusters ready, 40 updating: web: image shop:2.4.l cannot be pulled: not found (seen on berlin)",
   );
 });

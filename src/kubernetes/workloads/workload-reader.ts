@@ -1,88 +1,100 @@
 import type { Clock } from "../../clock/clock.ts";
-import { safeText } from "../../core/fleet/errors/read-error.ts";
-import { textOf } from "../../core/fleet/raw-value.ts";
-import { clusterKeyOf } from "../../core/fleet/record-key.ts";
-import { listedVersions } from "../../core/fleet/version.ts";
+import { sanitizeError } from "../../core/fleet/errors/read-error.ts";
+import { sanitizeText } from "../../core/fleet/raw-value.ts";
+import { getClusterKey } from "../../core/fleet/record-key.ts";
+import { normalizeVersions } from "../../core/fleet/version.ts";
 import { limits } from "../../core/limits.ts";
-import { mostTelling, podCauseOf } from "../../core/workloads/pod-cause.ts";
-import type { WorkloadAnswer, WorkloadRead } from "../../core/workloads/workload-reads.ts";
-import { type Workload, fieldOf, hasOldPods, imagesOf, isObserved, workloadsIn } from "../../core/workloads/workload.ts";
+import { selectBestFinding, findPodCause } from "../../core/workloads/pod-cause.ts";
+import type { WorkloadResult, WorkloadRead } from "../../core/workloads/workload-reads.ts";
+import {
+  type Workload,
+  getField,
+  hasOldPods,
+  listWorkloadImages,
+  isWorkloadObserved,
+  listWorkloads,
+} from "../../core/workloads/workload.ts";
 import type { KubernetesClient, RequestOptions } from "../client.ts";
-import { KubernetesError, messageOf, nullIfNotFound } from "../kubernetes-error.ts";
-import { resourcePath } from "../resource-path.ts";
+import { KubernetesError, toErrorMessage, nullIfNotFound } from "../kubernetes-error.ts";
+import { toResourcePath } from "../resource-path.ts";
 import { resources } from "../resources.ts";
-import { type ClusterClient, type Reading, getWorkload, newPods } from "./new-pods.ts";
-import { type ReadFailure, readFailureOf } from "./read-failure.ts";
+import { type ClusterClient, type WorkloadRequestContext, getWorkload, listNewestPods } from "./new-pods.ts";
+import { type WorkloadReadFailure, classifyReadFailure } from "./read-failure.ts";
 
 /** A cluster that hangs must leave time to try another within the settle time. */
-const requestMs = 5_000;
+const requestTimeoutMs = 5_000;
 /** A cluster that did not answer is left alone for this long, however many bundles wait for it. */
-const unreachableMs = 8_000;
+const unreachableBackoffMs = 8_000;
 /** The workloads that are read of one bundle. */
 const workloadsMax = { cause: 5, images: 12 };
 
 export interface WorkloadReaderOptions {
   readonly management: Pick<KubernetesClient, "get">;
   /** Rejects with the reason if the operator's credentials do not cover the cluster. */
-  readonly clientOf: (read: WorkloadRead) => Promise<ClusterClient>;
+  readonly getClient: (read: WorkloadRead) => Promise<ClusterClient>;
   readonly clock: Clock;
   /** Called when a cluster stops being readable, and when the kind of its failure changes. */
   readonly onProblem?: ((problem: { cluster: string; problem: string }) => void) | undefined;
   /** Called for each read that was tried and failed. */
-  readonly onFailure?: ((failure: ReadFailure) => void) | undefined;
+  readonly onFailure?: ((failure: WorkloadReadFailure) => void) | undefined;
 }
 
 /** Reads a bundle's workloads on one cluster. No object leaves this folder: only a cause or the images do. */
 export class WorkloadReader {
   readonly #options: WorkloadReaderOptions;
   /** By the cluster's namespace and name. */
-  readonly #problems = new Map<string, { readonly problem: string; readonly failure: ReadFailure; readonly untilMs: number }>();
+  readonly #problems = new Map<
+    string,
+    { readonly problem: string; readonly failure: WorkloadReadFailure; readonly untilMs: number }
+  >();
 
   constructor(options: WorkloadReaderOptions) {
     this.#options = options;
   }
 
   /** Never rejects. */
-  async read(read: WorkloadRead, signal: AbortSignal): Promise<WorkloadAnswer> {
+  async read(read: WorkloadRead, signal: AbortSignal): Promise<WorkloadResult> {
     const { clock, onProblem, onFailure } = this.#options;
-    const cluster = clusterKeyOf(read.deployment);
-    const { problem: known = "", untilMs = 0 } = this.#problems.get(cluster) ?? {};
-    if (clock.now() < untilMs) return { problem: known };
+    const cluster = getClusterKey(read.deployment);
+    const { problem: lastProblem = "", untilMs = 0 } = this.#problems.get(cluster) ?? {};
+    if (clock.now() < untilMs) return { problem: lastProblem };
     try {
-      const answer = await this.#answer(read, { signal, timeoutMs: requestMs });
+      const result = await this.#inspect(read, { signal, timeoutMs: requestTimeoutMs });
       this.#problems.delete(cluster);
-      return answer;
+      return result;
     } catch (error) {
-      const [problem, failure] = [problemOf(error), readFailureOf(error)];
+      const [problem, failure] = [describeProblem(error), classifyReadFailure(error)];
       if (signal.aborted) return { problem };
       onFailure?.(failure);
       if (this.#problems.get(cluster)?.failure !== failure) onProblem?.({ cluster, problem });
       // A 403 or a 404 may be about one namespace only.
-      const isOfCluster = error instanceof KubernetesError && error.status !== 403 && error.status !== 404;
-      this.#problems.set(cluster, { problem, failure, untilMs: isOfCluster ? clock.now() + unreachableMs : 0 });
+      const isClusterWide = error instanceof KubernetesError && error.status !== 403 && error.status !== 404;
+      this.#problems.set(cluster, { problem, failure, untilMs: isClusterWide ? clock.now() + unreachableBackoffMs : 0 });
       return { problem };
     }
   }
 
-  async #answer(read: WorkloadRead, options: RequestOptions): Promise<WorkloadAnswer> {
+  async #inspect(read: WorkloadRead, options: RequestOptions): Promise<WorkloadResult> {
     const { purpose, deployment, cluster } = read;
-    const reading = { client: await this.#options.clientOf(read), options };
+    const context = { client: await this.#options.getClient(read), options };
     // The records do not keep a BundleDeployment's resources, because those would be most of their memory.
     const object = await this.#options.management
-      .get(resourcePath(resources.bundleDeployments, deployment), options)
+      .get(toResourcePath(resources.bundleDeployments, deployment), options)
       .catch(nullIfNotFound)
       .catch((error: unknown) => {
         // A refusal here says nothing of the access to the downstream cluster.
-        throw new Error(`its BundleDeployment cannot be read: ${messageOf(error)}`);
+        throw new Error(`its BundleDeployment cannot be read: ${toErrorMessage(error)}`);
       });
-    if (["spec.deploymentID", "status.appliedDeploymentID"].some((it) => fieldOf(object, it) !== deployment.deploymentId))
+    if (["spec.deploymentID", "status.appliedDeploymentID"].some((it) => getField(object, it) !== deployment.deploymentId))
       return {};
-    const listed = fieldOf(object, purpose === "cause" ? "status.nonReadyStatus" : "status.resources");
-    const workloads = workloadsIn(listed).sort(byName).slice(0, workloadsMax[purpose]);
-    if (purpose === "images") return await imagesIn(workloads, reading);
+    const listed = getField(object, purpose === "cause" ? "status.nonReadyStatus" : "status.resources");
+    const workloads = listWorkloads(listed).sort(byName).slice(0, workloadsMax[purpose]);
+    if (purpose === "images") return await readImages(workloads, context);
     const about = { cluster: cluster.displayName, hasSecretValues: deployment.hasSecretValues === true };
-    const causes = await Promise.all(workloads.map(async (it) => podCauseOf(it, await newPods(it, reading), about) ?? []));
-    return { cause: mostTelling(causes.flat()) };
+    const causes = await Promise.all(
+      workloads.map(async (it) => findPodCause(it, await listNewestPods(it, context), about) ?? []),
+    );
+    return { cause: selectBestFinding(causes.flat()) };
   }
 }
 
@@ -91,12 +103,12 @@ function byName(one: Workload, other: Workload): number {
   return `${one.name} ${one.kind}` < `${other.name} ${other.kind}` ? -1 : 1;
 }
 
-async function imagesIn(workloads: readonly Workload[], reading: Reading): Promise<WorkloadAnswer> {
-  const objects = await Promise.all(workloads.map((it) => getWorkload(it, reading)));
-  const behind = workloads[objects.findIndex((it) => !isObserved(it) || hasOldPods(it))];
+async function readImages(workloads: readonly Workload[], context: WorkloadRequestContext): Promise<WorkloadResult> {
+  const objects = await Promise.all(workloads.map((it) => getWorkload(it, context)));
+  const behind = workloads[objects.findIndex((it) => !isWorkloadObserved(it) || hasOldPods(it))];
   if (behind !== undefined)
     return { problem: `${behind.kind} ${behind.namespace}/${behind.name} still has Pods of an older revision.` };
-  return { images: listedVersions(objects.flatMap(imagesOf)) };
+  return { images: normalizeVersions(objects.flatMap(listWorkloadImages)) };
 }
 
 const remedies: Readonly<Record<number, string>> = {
@@ -108,8 +120,8 @@ const remedies: Readonly<Record<number, string>> = {
 const credentialsRemedy =
   "Signalman's image does not include credential plugins or your local files. Add a token for this cluster to the kubeconfig. See docs/guide/workloads.md.";
 
-function problemOf(error: unknown): string {
-  const text = textOf(safeText(messageOf(error), false), limits.summaryMax)
+function describeProblem(error: unknown): string {
+  const text = sanitizeText(sanitizeError(toErrorMessage(error), false), limits.summaryMax)
     .replaceAll(/\s+/g, " ")
     .replace(/\.?$/, ".");
   if (!(error instanceof KubernetesError)) return text;

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { bytesOf } from "../../../src/core/delivery/storage/delivery-write.ts";
+import { sumUtf8Bytes } from "../../../src/core/delivery/storage/delivery-write.ts";
 import { fromDeliveryObject } from "../../../src/kubernetes/delivery-object.ts";
 import type { KubernetesObject } from "../../../src/kubernetes/kubernetes-object.ts";
 import { contexts } from "../../../simulator/checkers/contexts.ts";
@@ -278,7 +278,16 @@ export class ChaosWorld {
 function saveOf(delivery: KubernetesObject): Save {
   const { name, spec } = fromDeliveryObject(delivery);
   const ms = Date.now();
-  return { kind: "save", ms, sinceMs: ms, isLate: false, shard: "", name, bytes: bytesOf(spec.streams), streams: spec.streams };
+  return {
+    kind: "save",
+    ms,
+    sinceMs: ms,
+    isLate: false,
+    shard: "",
+    name,
+    bytes: sumUtf8Bytes(spec.streams),
+    streams: spec.streams,
+  };
 }
 
 interface Pushed {

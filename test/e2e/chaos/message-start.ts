@@ -15,7 +15,7 @@ export interface HostRequest {
 }
 
 /**
- * Writes for one owner go one at a time (hosts/github/paced-fetch.ts). So a message's first status may have waited for each
+ * Writes for one owner go one at a time (hosts/github/throttled-fetch.ts). So a message's first status may have waited for each
  * unanswered request to time out, and its further statuses for each request since the first. The lists are oldest first.
  */
 export function messageStartMs(

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from "vitest";
-import { rowOf } from "../../../src/core/reports/comments/rollout-row.ts";
-import { sampleMessage } from "../../../src/core/message/sample-message.ts";
-import { pullRequestComment } from "../../../src/destinations/pull-request-comment.ts";
+import { buildMessageRow } from "../../../src/core/reports/comments/rollout-row.ts";
+import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
+import { commentDestination } from "../../../src/destinations/pull-request-comment.ts";
 import { SlotMemories } from "../../../src/engine/slot-memories.ts";
 import { attemptOf, neverAborted } from "../../modules/github/destination-under-test.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
@@ -24,14 +24,23 @@ export function announcementsContract(start: (name: string) => Promise<HostUnder
       const unexpected = () => Promise.reject(new Error("a comment needs no such thing"));
 
       const report = async (event: "GitRepoReady" | "GitRepoFailed") => {
-        const message = sampleMessage(event, { pullRequests });
-        const rows = () => [{ ...rowOf(message), ...(event === "GitRepoFailed" && { isAlarming: true as const }) }];
+        const message = createSampleMessage(event, { pullRequests });
+        const getRows = () => [
+          { ...buildMessageRow(message), ...(event === "GitRepoFailed" && { needsAnnouncement: true as const }) },
+        ];
         const slots = new SlotMemories();
-        const io = { host, http: unexpected, secret: unexpected, now: Date.now, inSlot: slots.inSlot.bind(slots), rows };
+        const io = {
+          host,
+          http: unexpected,
+          readSecret: unexpected,
+          now: Date.now,
+          withSlot: slots.withSlot.bind(slots),
+          getRows,
+        };
         const attempt = attemptOf({ type: "pullRequestComment", body: "" } as const, message, { repository });
-        expect(await pullRequestComment.apply(attempt, io, neverAborted)).toEqual({ kind: "delivered" });
+        expect(await commentDestination.apply(attempt, io, neverAborted)).toEqual({ kind: "delivered" });
         const bodies = [];
-        for await (const { body } of comments.own(number)) bodies.push(body);
+        for await (const { body } of comments.listOwn(number)) bodies.push(body);
         return bodies;
       };
 

@@ -19,7 +19,7 @@ export function cherryPicksContract(start: () => Promise<HostUnderTest>): void {
   let files = 0;
   beforeAll(async () => {
     [server, hosts] = [await start(), await connectedHosts()];
-    reader = new GitReader({ hostOf: () => hosts.as(server), clock: systemClock });
+    reader = new GitReader({ getHost: () => hosts.as(server), clock: systemClock });
     deployed = server.git.head("main")!;
     await server.git.createBranch(branch, deployed);
   });
@@ -56,7 +56,10 @@ export function cherryPicksContract(start: () => Promise<HostUnderTest>): void {
       signal,
     );
     const unknown = answer.kind === "pullRequests" ? (answer.unknownOriginals ?? []) : [];
-    return { ...leftAfter(landingsIn(answer)), ...Object.fromEntries(unknown.map(({ named }) => [named, "no such commit"])) };
+    return {
+      ...leftAfter(landingsIn(answer)),
+      ...Object.fromEntries(unknown.map(({ originalSha }) => [originalSha, "no such commit"])),
+    };
   }
 
   test("a merged pull request is whole with its merge commit", async () => {

@@ -123,7 +123,7 @@ export function diffsContract(start: () => Promise<HostUnderTest>): void {
     const failure = async (token: string, sha: string) => {
       const host = hosts.as(server, { token });
       const asking = host.open(server.repository, signal).then((it) => it.git.diff(sha));
-      return await asking.catch((error: unknown) => host.failureOf(error, 0));
+      return await asking.catch((error: unknown) => host.classifyError(error, 0));
     };
     expect(await failure(server.tokens.signalman, "0123456789".repeat(4))).toMatchObject({
       kind: "refused",

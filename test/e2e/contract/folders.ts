@@ -19,7 +19,7 @@ export function foldersContract(start: () => Promise<HostUnderTest>): void {
   const heads: string[] = [];
   const counting = (git: HostGit): HostGit => ({
     ...git,
-    remembering: (recall) => counting(git.remembering?.(recall) ?? git),
+    withCache: (recall) => counting(git.withCache?.(recall) ?? git),
     diff: (sha) => (asked.push(sha), git.diff(sha)),
   });
   beforeAll(async () => {
@@ -29,7 +29,7 @@ export function foldersContract(start: () => Promise<HostUnderTest>): void {
       const hosted = await host.open(...given);
       return { ...hosted, git: counting(hosted.git) };
     };
-    reader = new GitReader({ hostOf: () => ({ ...host, open }), clock: systemClock });
+    reader = new GitReader({ getHost: () => ({ ...host, open }), clock: systemClock });
     heads.push(await server.git.commit({ "old/moved.yaml": "A text that moves.\n", "gone/a.yaml": "gone" }));
   });
   afterAll(async () => Promise.all([server?.close(), hosts?.close()]));

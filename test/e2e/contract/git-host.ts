@@ -2,15 +2,15 @@ import { PassThrough, Readable } from "node:stream";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { startHttpFace } from "../../../simulator/faces/http-face.ts";
 import { systemClock } from "../../../src/clock/system-clock.ts";
-import { wait } from "../../../src/commands/wait.ts";
-import { pullRequestsIn } from "../../../src/core/git/landing.ts";
+import { waitCommand } from "../../../src/commands/wait.ts";
+import { listLandedPullRequests } from "../../../src/core/git/landing.ts";
 import { GitReader } from "../../../src/hosts/git-reader.ts";
 import type { GitHost, HostedRepository, HostStatus } from "../../../src/ports/git-host.ts";
 import { landingsIn } from "../../support/samples/landings-text.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
 const { signal } = new AbortController();
-const about = { gitRepo: { branch: "main", revision: "" }, worth: "outcome" } as const;
+const about = { gitRepo: { branch: "main", revision: "" }, priority: "outcome" } as const;
 const nowhere = "0123456789".repeat(4);
 const status = (state: HostStatus["state"], context = "fleet/a/shop (prod)"): HostStatus => ({
   state,
@@ -37,7 +37,7 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
   beforeAll(async () => {
     [server, hosts] = [await start(), await connectedHosts()];
     hosted = await hosts.as(server).open(server.repository, signal);
-    reader = new GitReader({ hostOf: () => hosts.as(server), clock: systemClock });
+    reader = new GitReader({ getHost: () => hosts.as(server), clock: systemClock });
     first = head();
   });
   afterAll(async () => Promise.all([server?.close(), hosts?.close()]));
@@ -53,7 +53,7 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
       .then(work)
       .then(
         () => null,
-        (error: unknown) => host.failureOf(error, 0),
+        (error: unknown) => host.classifyError(error, 0),
       );
 
   test("a pushed commit has the login of its author, if the host knows the address", async () => {
@@ -121,14 +121,14 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
     ]);
     const mergeCommit = await server.merge(number, method);
     for (const from of [base, ""])
-      expect(pullRequestsIn(landingsIn(await inRange(from)))).toMatchObject([
+      expect(listLandedPullRequests(landingsIn(await inRange(from)))).toMatchObject([
         { number, mergeCommit, title: "Change", author: "developer" },
       ]);
     expect(await hosted.git.openPullRequests(method)).toEqual([]);
   });
 
   test("pull requests come in the order of their merges", async () => {
-    expect(pullRequestsIn(landingsIn(await inRange(first))).map((it) => it.number)).toEqual([1, 2, 3]);
+    expect(listLandedPullRequests(landingsIn(await inRange(first))).map((it) => it.number)).toEqual([1, 2, 3]);
   });
 
   test("any state can follow any other, and the newest is read back", async () => {
@@ -151,14 +151,14 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
 
   test("a comment is kept as it was written, edited in place, and told from another user's", async () => {
     const { comments } = hosted;
-    const comment = (text: string) => ({ pullRequest: 1, body: comments.asText(text), worth: "outcome" }) as const;
+    const comment = (text: string) => ({ pullRequest: 1, body: comments.sanitizeBody(text), priority: "outcome" }) as const;
     await (
       await hosts.as(server, { token: server.tokens.developer }).open(server.repository, signal)
     ).comments.create(comment("Mine"));
     const id = (await comments.create(comment("One")))!;
     const edited = comment("<!-- marker -->\n/close\n\r/label ~x\n````\n```\n/CLOSE\n````\nGrüße ✅");
     await comments.edit(id, edited);
-    expect(await all(comments.own(1))).toMatchObject([{ id, body: edited.body }]);
+    expect(await all(comments.listOwn(1))).toMatchObject([{ id, body: edited.body }]);
     expect(await failure(hosts.as(server), (it) => it.comments.edit(id + 1_000, edited))).toMatchObject({ status: 404 });
   });
 
@@ -182,7 +182,7 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
         "--timeout",
         "1s",
       ];
-      return `${await wait({ args, env, stdin: new PassThrough(), stdout: output, stderr: output })} ${String(output.read())}`;
+      return `${await waitCommand({ args, env, stdin: new PassThrough(), stdout: output, stderr: output })} ${String(output.read())}`;
     };
     await hosted.statuses.write(newer, status("failure", "w"), about);
     expect(await waited(newer)).toBe("1 failure  It is failure\n");

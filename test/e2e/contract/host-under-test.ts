@@ -6,9 +6,9 @@ import { createGitRepository, type GitRepository } from "../../../simulator/worl
 import type { MergeMethod } from "../../../simulator/world/github-pull-request.ts";
 import { GitLabProject } from "../../../simulator/world/gitlab-project.ts";
 import { systemClock } from "../../../src/clock/system-clock.ts";
-import { accountOf } from "../../../src/core/destination/account.ts";
+import { buildHostAccount } from "../../../src/core/destination/account.ts";
 import type { HostName } from "../../../src/core/destination/hosts.ts";
-import type { WrittenAccount } from "../../../src/core/destination/written-host.ts";
+import type { AccountSpec } from "../../../src/core/destination/host-spec.ts";
 import type { Repository } from "../../../src/core/git/relation.ts";
 import { connectHosts } from "../../../src/hosts/connect-hosts.ts";
 import { AccountClients } from "../../../src/hosts/github/account-clients.ts";
@@ -38,7 +38,7 @@ const tokens = { signalman: "signalman-token", developer: "developer-token", rea
 /** The hosts as `run` connects them, through the guarded connections. A Secret's value is its key. */
 export async function connectedHosts(allow = ["127.0.0.0/8"]) {
   const http = createHttpClient({ egress: { allow, strict: false } });
-  const secret = async ({ key }: { key: string }) => key;
+  const readSecret = async ({ key }: { key: string }) => key;
   const { clients: own, connect } = await startGitHub({
     settings: sampleSettings(),
     clock: systemClock,
@@ -46,22 +46,25 @@ export async function connectedHosts(allow = ["127.0.0.0/8"]) {
     metrics: await createMetrics(),
     onPushed: () => {},
     onInstalled: () => {},
-    guardedFetch: http.fetchTrusting,
+    guardedFetch: http.createGuardedFetch,
   });
-  const accounts = new AccountClients({ own, connect, secret });
+  const accounts = new AccountClients({ own, connect, readSecret });
   const hostOf = connectHosts({
-    gitHubClients: (...it) => accounts.of(...it),
-    fetchTrusting: http.fetchTrusting,
-    secret,
+    gitHubClients: (...it) => accounts.getClients(...it),
+    fetchTrusting: http.createGuardedFetch,
+    readSecret,
     now: () => 0,
   });
   return {
     as: (
       { name, apiUrl, tokens }: Pick<HostUnderTest, "name" | "apiUrl" | "tokens">,
-      { token = tokens.signalman, ...fields }: WrittenAccount & { token?: string } = {},
+      { token = tokens.signalman, ...fields }: AccountSpec & { token?: string } = {},
     ) =>
       hostOf(
-        accountOf({ [name]: { apiUrl, auth: { tokenSecretRef: { name: "token", key: token } }, ...fields } }, "fleet-default"),
+        buildHostAccount(
+          { [name]: { apiUrl, auth: { tokenSecretRef: { name: "token", key: token } }, ...fields } },
+          "fleet-default",
+        ),
       ),
     close: () => http.close(),
   };

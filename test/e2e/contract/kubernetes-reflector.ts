@@ -4,7 +4,7 @@ import {
   KubernetesClient,
   type ListOptions,
   type ListPage,
-  type Query,
+  type KubernetesQuery,
   type WatchOptions,
 } from "../../../src/kubernetes/client.ts";
 import type { KubernetesObject } from "../../../src/kubernetes/kubernetes-object.ts";
@@ -21,7 +21,7 @@ interface Reported {
 }
 
 interface Interruptions {
-  readonly beforeList?: (query: Query) => Promise<void>;
+  readonly beforeList?: (query: KubernetesQuery) => Promise<void>;
   readonly beforeWatch?: () => Promise<void>;
 }
 
@@ -169,7 +169,7 @@ export function kubernetesReflectorContract(source: ContractTargetSource): void 
       const home = await world().namespace();
       for (const name of ["a", "b", "c"]) await create(home, name);
       let wasInterrupted = false;
-      const beforeList = async (query: Query) => {
+      const beforeList = async (query: KubernetesQuery) => {
         if (query["continue"] === undefined || wasInterrupted) return;
         wasInterrupted = true;
         await remove(home, "b");

@@ -18,7 +18,7 @@ export function mergesContract(start: () => Promise<HostUnderTest>): void {
   let count = 0;
   beforeAll(async () => {
     [server, hosts] = [await start(), await connectedHosts()];
-    reader = new GitReader({ hostOf: () => hosts.as(server), clock: systemClock });
+    reader = new GitReader({ getHost: () => hosts.as(server), clock: systemClock });
     root = head();
   });
   afterAll(async () => Promise.all([server?.close(), hosts?.close()]));

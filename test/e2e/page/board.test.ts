@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type KubernetesApi, startKubernetesApi } from "../../../simulator/faces/kubernetes-api.ts";
 import { KubernetesObjects } from "../../../simulator/world/kubernetes-objects.ts";
-import { closed, listen, urlOf } from "../../../src/http/listening.ts";
+import { closeServer, listen, getServerUrl } from "../../../src/http/listening.ts";
 import { startSampleBoard, writeFleetCounts, writeHistories } from "../../support/samples/board.ts";
 import { busyWeeks } from "../../support/samples/busy-weeks.ts";
 import { sampleCommit, sampleHistory, samplePastRollout, samplePullRequest } from "../../support/samples/rollout-history.ts";
@@ -79,7 +79,7 @@ beforeAll(async () => {
     );
   });
   proxy = await listen(relay, { host: "127.0.0.1", port: 0 });
-  base = urlOf(proxy) + prefix;
+  base = getServerUrl(proxy) + prefix;
   browser = await startChromium({ colorScheme: "light", viewport: { width: 1_280, height: 900 } });
   page = await browser.context.newPage();
   page.on("console", (message) => /status of (401|503)/.test(message.text()) || complaints.push(message.text()));
@@ -88,7 +88,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await browser.close();
-  await Promise.all([closed(proxy), board.close()]);
+  await Promise.all([closeServer(proxy), board.close()]);
   await kubernetes.close();
   expect(complaints).toEqual([]);
 });

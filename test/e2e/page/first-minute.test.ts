@@ -6,8 +6,8 @@ import { gateStep } from "../../../simulator/story/gate-step.ts";
 import type { StoryStep } from "../../../simulator/story/play-story.ts";
 import { sickAppSteps } from "../../../simulator/story/sick-app-steps.ts";
 import { slackText } from "../../../simulator/story/slack-message.ts";
-import { demo } from "../../../src/commands/demo.ts";
-import { type Stage, startStage } from "../../../src/commands/demo/start-stage.ts";
+import { demoCommand } from "../../../src/commands/demo.ts";
+import { type DemoEnvironment, startDemoEnvironment } from "../../../src/commands/demo/start-environment.ts";
 import { startChromium } from "./chromium.ts";
 import { playSteps } from "./play-steps.ts";
 
@@ -19,12 +19,12 @@ const stop = new AbortController();
 const silent = new Writable({ write: (_chunk, _encoding, done) => done() });
 /** The tests play the story step by step. It stands still between them, so no test races its clock. */
 const story = demoStory(null);
-let stage: Stage;
+let stage: DemoEnvironment;
 let browser: Awaited<ReturnType<typeof startChromium>>;
 let page: Page;
 
 beforeAll(async () => {
-  stage = await startStage({ port: 0, logLevel: "info", stderr: silent, signal: stop.signal });
+  stage = await startDemoEnvironment({ port: 0, logLevel: "info", stderr: silent, signal: stop.signal });
   browser = await startChromium({ colorScheme: "light", viewport: { width: 1_366, height: 768 } });
   page = await browser.context.newPage();
   await page.goto(stage.page?.url ?? "");
@@ -168,6 +168,6 @@ test("the terminal begins with the addresses of the page and the board", async (
     },
   });
   const call = { args: ["--port=0"], env: {}, stdin: Readable.from([]), stdout, stderr: silent, signal: interrupt.signal };
-  expect(await demo(call)).toBe(0);
+  expect(await demoCommand(call)).toBe(0);
   expect(lines.slice(0, 2).join("")).toMatch(/^Page +http:\S+ +← open this in a browser\nBoard +http:\S+\n$/);
 });

@@ -3,7 +3,7 @@ import { Writable } from "node:stream";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { demoNames } from "../../../simulator/demo-world.ts";
 import { statusContext } from "../../../simulator/story/expectation.ts";
-import { type Stage, startStage } from "../../../src/commands/demo/start-stage.ts";
+import { type DemoEnvironment, startDemoEnvironment } from "../../../src/commands/demo/start-environment.ts";
 import { startChromium } from "./chromium.ts";
 import { findPoorContrast, findUnnamed, tabThrough } from "./looks.ts";
 
@@ -11,12 +11,12 @@ import { findPoorContrast, findUnnamed, tabThrough } from "./looks.ts";
 const complaints: string[] = [];
 const stop = new AbortController();
 const silent = new Writable({ write: (_chunk, _encoding, done) => done() });
-let stage: Stage;
+let stage: DemoEnvironment;
 let browser: Awaited<ReturnType<typeof startChromium>>;
 let page: Page;
 
 beforeAll(async () => {
-  stage = await startStage({ port: 0, logLevel: "info", stderr: silent, signal: stop.signal });
+  stage = await startDemoEnvironment({ port: 0, logLevel: "info", stderr: silent, signal: stop.signal });
   const { gitRepo: name, repo } = demoNames;
   stage.world.act((fleet) => fleet.addGitRepo({ name, repo, pollingIntervalMs: 1_000 }));
   browser = await startChromium({ colorScheme: "light", viewport: { width: 1_280, height: 900 } });

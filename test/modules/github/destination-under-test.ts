@@ -42,10 +42,10 @@ export async function destinationUnderTest({ asApp = false } = {}): Promise<Dest
     io: ({ github: connect = async () => octokit, login, ...fields } = {}) => ({
       host: hostThrough(connect, login ?? (asApp ? github.world.installations.app.bot.login : botLogin)),
       http: unexpected,
-      secret: unexpected,
+      readSecret: unexpected,
       now: () => github.world.now(),
-      inSlot: (slot, work) => slots.inSlot(slot, work),
-      rows: (): readonly CommentRow[] => [],
+      withSlot: (slot, work) => slots.withSlot(slot, work),
+      getRows: (): readonly CommentRow[] => [],
       ...fields,
     }),
     close: () => github.close(),

@@ -1,18 +1,18 @@
 import { tableRows } from "../../../simulator/world/comment-table.ts";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { commentRows } from "../../../src/core/reports/comments/comment-rows.ts";
-import { rowOf } from "../../../src/core/reports/comments/rollout-row.ts";
+import { buildCommentRows } from "../../../src/core/reports/comments/comment-rows.ts";
+import { buildMessageRow } from "../../../src/core/reports/comments/rollout-row.ts";
 import { emptyLedger } from "../../../src/core/pull-requests/ledger.ts";
 import { sampleEntry } from "../../support/samples/landings.ts";
 import { type DeliveryState, newDeliveryState, openStream } from "../../../src/core/delivery/stream/state.ts";
 import type { StreamState } from "../../../src/core/delivery/stream/stream.ts";
 import type { PullRequest } from "../../../src/core/git/relation.ts";
 import type { Message } from "../../../src/core/message/message.ts";
-import { sampleMessage } from "../../../src/core/message/sample-message.ts";
-import { pullRequestComment } from "../../../src/destinations/pull-request-comment.ts";
+import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
+import { commentDestination } from "../../../src/destinations/pull-request-comment.ts";
 import { attemptOf, type DestinationUnderTest, destinationUnderTest, neverAborted } from "./destination-under-test.ts";
 import { changeStream } from "../../../src/core/delivery/stream/change.ts";
-import { becomeSending } from "../../../src/core/delivery/stream/front.ts";
+import { markHeadSending } from "../../../src/core/delivery/stream/queue-head.ts";
 
 let under: DestinationUnderTest;
 let state: DeliveryState;
@@ -49,22 +49,22 @@ function gitRepo(name: string, event: Message["event"] = "GitRepoReady"): Report
   const opened = openStream(state, identity);
   const repo = "https://github.com/acme/shop";
   const stream = Object.assign(opened, { destinationType: "pullRequestComment", repo });
-  const sample = sampleMessage(event, { target: "", commit: pullRequest.mergeCommit, pullRequests: [pullRequest] });
+  const sample = createSampleMessage(event, { target: "", commit: pullRequest.mergeCommit, pullRequests: [pullRequest] });
   const { ready, total } = sample.rollout.clusters;
-  const word = event === "GitRepoReady" ? "deployed" : "failed";
-  const entry = sampleEntry(pullRequest.number, { word, commit: pullRequest.mergeCommit, ready, total });
+  const status = event === "GitRepoReady" ? "deployed" : "failed";
+  const entry = sampleEntry(pullRequest.number, { status, commit: pullRequest.mergeCommit, ready, total });
   changeStream(stream, { ledger: { ...emptyLedger, entries: [entry] } });
   return { stream, message: { ...sample, gitRepo: { ...sample.gitRepo, namespace: "fleet-default", name } } };
 }
 
 async function sendReport({ stream, message }: Report): Promise<void> {
   const io = under.io({
-    rows: () => commentRows(state, { stream, message, pullRequest }),
+    getRows: () => buildCommentRows(state, { stream, message, pullRequest }),
   });
-  expect(await pullRequestComment.apply(attemptOf({ type: "pullRequestComment", body: "" }, message), io, neverAborted)).toEqual({
+  expect(await commentDestination.apply(attemptOf({ type: "pullRequestComment", body: "" }, message), io, neverAborted)).toEqual({
     kind: "delivered",
   });
-  changeStream(stream, { row: rowOf(message) });
+  changeStream(stream, { row: buildMessageRow(message) });
 }
 
 /** "GitRepo state" of every row of every comment. */
@@ -87,7 +87,7 @@ describe("two GitRepos of one repository share one comment, with a row each", ()
     const both = [gitRepo("shop"), gitRepo("pay")];
     for (const { stream, message } of both) {
       changeStream(stream, { queue: [message] });
-      becomeSending(stream, 0);
+      markHeadSending(stream, 0);
     }
     await Promise.all(both.map(sendReport));
     expect(shown()).toEqual([["fleet-default/pay ✅ Deployed", "fleet-default/shop ✅ Deployed"]]);

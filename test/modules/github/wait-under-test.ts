@@ -1,7 +1,7 @@
 import { Readable, Writable } from "node:stream";
 import { afterEach, beforeEach } from "vitest";
 import { type GitHubUnderTest, gitHubUnderTest } from "../../../simulator/faces/github-api-under-test.ts";
-import { wait } from "../../../src/commands/wait.ts";
+import { waitCommand } from "../../../src/commands/wait.ts";
 
 export const context = "fleet/fleet-default/shop";
 
@@ -34,7 +34,7 @@ export async function called(flags: Readonly<Record<string, string>>, env: Reado
       },
     });
   const given = { repository: "acme/shop", commit: github.first, context, timeout: "1s", ...flags };
-  const exitCode = await wait({
+  const exitCode = await waitCommand({
     args: Object.entries(given).map(([name, value]) => `--${name}=${value}`),
     env: { GITHUB_API_URL: github.url, GITHUB_TOKEN: "ada-token", ...env },
     stdin: Readable.from([]),

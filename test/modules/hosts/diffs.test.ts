@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { startHttpFace } from "../../../simulator/faces/http-face.ts";
 import type { Files } from "../../../simulator/world/git-repository.ts";
-import { RecordedCommits, recordedCommit } from "../../../src/commands/replay/recorded-commits.ts";
+import { RecordedCommits, recordedCommitSchema } from "../../../src/commands/replay/recorded-commits.ts";
 import { NotRecordedError, RecordedGit } from "../../../src/commands/replay/recorded-git.ts";
-import { accountOf } from "../../../src/core/destination/account.ts";
-import { AssumedHosts } from "../../../src/hosts/assumed-hosts.ts";
+import { buildHostAccount } from "../../../src/core/destination/account.ts";
+import { DryRunHosts } from "../../../src/hosts/dry-run-hosts.ts";
 import { connectedHosts, onLoopback, simulatedGitLab } from "../../e2e/contract/host-under-test.ts";
 
 // What all hosts have in common is in test/e2e/contract/diffs.ts.
@@ -61,14 +61,14 @@ test.each([
   onTestFinished(() => face.close());
   const host = hosts.as({ name, apiUrl: face.url, tokens: { signalman: "token", developer: "", reader: "" } });
   const { git } = await host.open(onLoopback, signal);
-  const answer = await git.diff(sha).catch((error: unknown) => host.failureOf(error, 0));
+  const answer = await git.diff(sha).catch((error: unknown) => host.classifyError(error, 0));
   expect({ answer, requests }).toMatchObject({ answer: expected, requests: 1 });
 });
 
 test.each(["github", "gitlab", "gitea"])("an assumed %s knows no diff", async (name) => {
   const written = { apiUrl: "https://git.example.com", auth: { tokenSecretRef: { name: "token", key: "token" } } };
-  const host = new AssumedHosts().of(accountOf({ [name]: written }, "fleet-default"), {
-    ownSiteOf: () => expect.unreachable(),
+  const host = new DryRunHosts().getHost(buildHostAccount({ [name]: written }, "fleet-default"), {
+    getOwnUrls: () => expect.unreachable(),
     onWrite: () => expect.unreachable(),
   });
   const { git } = await host.open({ ...onLoopback, host: "git.example.com" }, signal);
@@ -82,10 +82,10 @@ test("a recorded commit has its own diff, or else the files of its pull request"
     { sha: "3", parents: ["2"], pullRequest: { number: 2, files: ["b"] } },
     { sha: "4", parents: ["3"], diff: "" },
   ];
-  const commits = new RecordedCommits(lines.map((it) => recordedCommit.parse(it)));
+  const commits = new RecordedCommits(lines.map((it) => recordedCommitSchema.parse(it)));
   const git = new RecordedGit({ commits, numberPrefix: "#", pullRequestsUrl: "", headOf: () => null });
   const diffs = await Promise.all(lines.map((it) => git.diff(it.sha)));
   expect(diffs).toEqual([null, itsDiff, [{ path: "b", oldPath: "b", patch: null }], []]);
   await expect(git.diff("5")).rejects.toThrow(NotRecordedError);
-  expect(recordedCommit.safeParse({ sha: "5", parents: [], diff: "+a line" }).success).toBe(false);
+  expect(recordedCommitSchema.safeParse({ sha: "5", parents: [], diff: "+a line" }).success).toBe(false);
 });

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/commands/check.ts";
-import { render } from "../../../src/commands/render.ts";
-import { replay } from "../../../src/commands/replay.ts";
+import { checkCommand } from "../../../src/commands/check.ts";
+import { renderCommand } from "../../../src/commands/render.ts";
+import { replayCommand } from "../../../src/commands/replay.ts";
 import { storedAccount } from "../../../src/core/destination/account.ts";
 import { parseRepository } from "../../../src/core/git/parse-repository.ts";
-import { repositoryPolicy } from "../../../src/core/notification/resolving/repository-policy.ts";
+import { createRepositoryPolicy } from "../../../src/core/notification/resolving/repository-policy.ts";
 import { parseRepositoryGrant } from "../../../src/settings/setting-values.ts";
 import { runCommand } from "../../repository/docs/run-command.ts";
 import { clusterNotification, codesOf, notification, rulesOf } from "../notifications/make-notification.ts";
@@ -22,8 +22,8 @@ test.each([
   ["gitlab", "deployment", "v4/projects/acme%2Fshop/deployments"],
 ])("check accepts %s.%s, and render shows its request", async (host, kind, path) => {
   const text = file(`${host}: { ${account}, ${kind}: {} }`);
-  expect(await runCommand(check, ["-"], text)).toMatchObject({ exitCode: 0 });
-  expect((await runCommand(render, ["-", "--event=GitRepoReady"], text)).stdout).toContain(
+  expect(await runCommand(checkCommand, ["-"], text)).toMatchObject({ exitCode: 0 });
+  expect((await runCommand(renderCommand, ["-", "--event=GitRepoReady"], text)).stdout).toContain(
     `POST https://git.example.com/api/${path}`,
   );
 });
@@ -38,7 +38,7 @@ test.each([
   [`gitea: { ${account}, commitStatus: {} }, events: [ClusterOffline]`, "A gitea destination cannot report"],
   ["github: { commitStatus: {}, sshHost: ssh.example.com }", "GHE_SSH_HOST"],
 ])("check refuses %s", async (destination, remedy) => {
-  const { exitCode, stdout, stderr } = await runCommand(check, ["-"], file(destination));
+  const { exitCode, stdout, stderr } = await runCommand(checkCommand, ["-"], file(destination));
   expect([exitCode, stdout + stderr]).toEqual([1, expect.stringContaining(remedy)]);
 });
 
@@ -57,7 +57,7 @@ test("an override inherits the token only for the same kind of host, address and
 });
 
 test("a grant can name a host", () => {
-  const policy = repositoryPolicy(["a=Git.example.com:acme/team/*", "b=acme/team/shop"].map(parseRepositoryGrant));
+  const policy = createRepositoryPolicy(["a=Git.example.com:acme/team/*", "b=acme/team/shop"].map(parseRepositoryGrant));
   const hostsOf = (namespace: string) =>
     ["git.example.com", "gitlab.com"].filter((it) => policy({ namespace, repo: `git@${it}:acme/team/shop.git` }));
   expect([hostsOf("a"), hostsOf("b")]).toEqual([["git.example.com"], ["git.example.com", "gitlab.com"]]);
@@ -74,7 +74,7 @@ test.each([
 test("a repository on another SSH host is reported once that host is named", async () => {
   const played = async (destination: string, env = {}) => {
     const args = ["test/modules/hosts/ssh-host.jsonl.gz", "--notification", "-"];
-    const { stdout, stderr } = await runCommand(replay, args, file(destination), { GHE_HOST: "git.example.com", ...env });
+    const { stdout, stderr } = await runCommand(replayCommand, args, file(destination), { GHE_HOST: "git.example.com", ...env });
     return stdout + stderr;
   };
   const sshHost = "git-ssh.example.com";

@@ -2,9 +2,9 @@ import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { runCommand } from "../../repository/docs/run-command.ts";
 import { toldOf } from "./told-of.ts";
-import { check } from "../../../src/commands/check.ts";
-import { render } from "../../../src/commands/render.ts";
-import { send } from "../../../src/commands/send.ts";
+import { checkCommand } from "../../../src/commands/check.ts";
+import { renderCommand } from "../../../src/commands/render.ts";
+import { sendCommand } from "../../../src/commands/send.ts";
 import { historyEvents } from "../../../src/core/destination/kinds/history-config.ts";
 import { resolveRules } from "../../../src/core/notification/resolving/resolve.ts";
 import { parseNotification } from "../../../src/core/notification/schema/parse-notification.ts";
@@ -18,7 +18,7 @@ const plain = notification("{ name: history, history: {} }");
 
 describe("check", () => {
   test("takes a history", async () => {
-    expect(await runCommand(check, ["-"], plain)).toMatchObject({ exitCode: 0, stdout: "" });
+    expect(await runCommand(checkCommand, ["-"], plain)).toMatchObject({ exitCode: 0, stdout: "" });
   });
 
   test.each(["events: [GitRepoReady]", "when: 'true'", "unchanged: skip", "order: latest"])("refuses %s in it", (field) => {
@@ -47,7 +47,7 @@ describe("of two Notifications", () => {
       branch: "",
       revision: "",
     };
-    const { rules, problems } = resolveRules(both).rulesOf(gitRepo);
+    const { rules, problems } = resolveRules(both).getRules(gitRepo);
     return { writers: rules.filter((it) => it.destination === "history").map((it) => it.notification.name), problems };
   };
 
@@ -68,7 +68,7 @@ describe("of two Notifications", () => {
 });
 
 test.each(historyEvents.filter((it) => it !== "GitRepoRemoved"))("render shows the write for %s, readably", async (event) => {
-  const { exitCode, stdout } = await runCommand(render, ["-", "--event", event, "--destination", "history"], plain);
+  const { exitCode, stdout } = await runCommand(renderCommand, ["-", "--event", event, "--destination", "history"], plain);
   expect(exitCode).toBe(0);
   expect(stdout).toContain(
     "POST https://kubernetes.default.svc/apis/signalman.dev/v1alpha1/namespaces/fleet-default/rollouthistories\n",
@@ -78,7 +78,7 @@ test.each(historyEvents.filter((it) => it !== "GitRepoRemoved"))("render shows t
 
 test("send writes no history, and says why", async () => {
   const { exitCode, stdout, stderr } = await runCommand(
-    send,
+    sendCommand,
     ["-", "--event", "GitRepoReady", "--destination", "history"],
     plain,
   );

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { describe, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { check } from "../../../src/commands/check.ts";
+import { checkCommand } from "../../../src/commands/check.ts";
 import { presets } from "../../../src/core/notification/presets/presets.ts";
 import { runCommand } from "../../repository/docs/run-command.ts";
 
@@ -17,7 +17,7 @@ const inProd = (fields: object) => ({ targets: [{ name: "prod", match: { cluster
 const saying = (...texts: string[]) => texts.map((it) => expect.stringContaining(it) as string);
 
 async function warningsIn(file: string, input = "") {
-  const { exitCode, stdout } = await runCommand(check, [file], input);
+  const { exitCode, stdout } = await runCommand(checkCommand, [file], input);
   expect(exitCode, stdout).toBe(0);
   return stdout.split("\n").filter(Boolean);
 }

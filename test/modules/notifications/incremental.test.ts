@@ -74,7 +74,7 @@ function summarize(player: LookingAhead, uids: readonly string[]) {
     return [name, lastValid, textsOf(problems), textsOf(warnings)];
   };
   return {
-    rules: [...inventory.gitRepos()].map((it) => textsOf(notifications.resolution.rulesOf(it).rules)),
+    rules: [...inventory.gitRepos()].map((it) => textsOf(notifications.resolution.getRules(it).rules)),
     conflicts: Object.fromEntries([...notifications.conflicts].map(([uid, all]) => [uid, textsOf(all)])),
     streams: Object.fromEntries(streams.map((it) => [it.key, JSON.stringify(it.rule)])),
     statuses: uids.map(statusOf),
@@ -109,6 +109,6 @@ test.each([1, 2, 3])("random edits give the same results as judging all GitRepos
     if (round % 10 === 0) expect(summary).toEqual({ ...summarize(restart(player, editor), uids), streams: summary.streams });
     const { levels } = player.state.notifications.resolution;
     for (const gitRepo of player.state.inventory.gitRepos())
-      expect(levels.selecting(gitRepo)).toEqual(levels.all.filter((it) => compileMatcher(it)(gitRepo)));
+      expect(levels.findSelecting(gitRepo)).toEqual(levels.all.filter((it) => compileMatcher(it)(gitRepo)));
   }
 });

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/commands/check.ts";
+import { checkCommand } from "../../../src/commands/check.ts";
 import { limits } from "../../../src/core/limits.ts";
-import { findExcess } from "../../../src/core/notification/resolving/excess.ts";
-import { chooseSpecs, readCandidates } from "../../../src/core/notification/resolving/spec-in-effect.ts";
+import { findOverQuota } from "../../../src/core/notification/resolving/quotas.ts";
+import { selectEffectiveSpecs, readSpecCandidates } from "../../../src/core/notification/resolving/spec-in-effect.ts";
 import type { Notification } from "../../../src/core/notification/schema/notification.ts";
 import { runCommand } from "../../repository/docs/run-command.ts";
 import { LookingAhead, notified } from "../../support/samples/looking-ahead.ts";
@@ -20,7 +20,7 @@ const refusal = 'Found 51 overrides of "hook" for the same GitRepos in namespace
 
 test("check gives one error for a limit, and compares nothing", async () => {
   const text = range(51).map((it) => JSON.stringify(objectOf(`o${it + 10}`, forShop)));
-  const { stdout, exitCode } = await runCommand(check, ["-"], text.join("\n---\n"));
+  const { stdout, exitCode } = await runCommand(checkCommand, ["-"], text.join("\n---\n"));
   expect([exitCode, stdout.trim().split("\n")]).toEqual([1, [expect.stringContaining(refusal)]]);
   expect(stdout).toMatch(/^-:101:.*spec\.gitRepos.*Set different gitRepos in each.*TooMany/);
 });
@@ -32,10 +32,10 @@ test("run rejects only the newcomer, in its own namespace, and takes it when the
   player.restart(notified("/hook", { destinations }), ...range(50).map((it) => notified(`team-a/o${it}`, forShop)));
   player.rest(notified("team-a/a", { ...forShop, suspend: true }), notified("team-b/a", forShop));
   expect(player.reportOn("team-a/a")).toMatchObject({
-    isRefused: true,
+    isRejected: true,
     problems: [{ message: expect.stringContaining(refusal) }],
   });
-  expect(player.state.notifications.resolution.levels.in("team-a")).toHaveLength(51);
+  expect(player.state.notifications.resolution.levels.listVisibleIn("team-a")).toHaveLength(51);
   player.rest(notified("team-a/o1", { ...forShop, modified: "ignore" }), notified("team-a/b", moved));
   player.rest(notified("team-a/b", forShop));
   expect(["team-b/a", "team-a/o1", "team-a/b"].map(codesOf)).toEqual([[], [], ["TooMany"]]);
@@ -50,8 +50,8 @@ test("run rejects only the newcomer, in its own namespace, and takes it when the
 test("after a restart, all that were in effect stay so, also above the limit", () => {
   const status = (uid: string) => ({ lastValid: { uid, generation: 0, spec: JSON.stringify(forShop) } });
   const former = range(60).map((it) => ({ ...objectOf(`o${it}`, forShop), status: status(`o${it}`) }));
-  const chosen = chooseSpecs(
-    [objectOf("hook", { destinations }), objectOf("a", forShop), ...former].map((it) => readCandidates(it)),
+  const chosen = selectEffectiveSpecs(
+    [objectOf("hook", { destinations }), objectOf("a", forShop), ...former].map((it) => readSpecCandidates(it)),
   );
   expect(chosen.filter((it) => it.notification === null).map((it) => it.identity.name)).toEqual(["a"]);
 });
@@ -63,7 +63,7 @@ test("the youngest Notification of a full namespace is rejected", () => {
     creationMs: -age,
     spec: {},
   });
-  const excess = findExcess([make("team-b", 0), ...range(limits.notificationsMax + 1).map((it) => make("team-a", it))]);
+  const excess = findOverQuota([make("team-b", 0), ...range(limits.notificationsMax + 1).map((it) => make("team-a", it))]);
   expect([...excess].map(([{ identity }, { message }]) => `${identity.namespace}/${identity.name}: ${message}`)).toEqual([
     expect.stringContaining("team-a/n0: Found 5001 Notifications in namespace team-a; at most 5000 are allowed. Delete"),
   ]);

@@ -28,7 +28,7 @@ export function gitRepo(fields: Partial<GitRepoRecord> = {}): GitRepoRecord {
 }
 
 export function rulesOf(notifications: readonly Notification[], fields: Partial<GitRepoRecord> = {}): readonly Rule[] {
-  return resolveRules(notifications).rulesOf(gitRepo(fields)).rules;
+  return resolveRules(notifications).getRules(gitRepo(fields)).rules;
 }
 /** `code path` of each problem that does not depend on the GitRepo. */
 export const codesOf = (notifications: readonly Notification[]) =>

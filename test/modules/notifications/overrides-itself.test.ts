@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/commands/check.ts";
+import { checkCommand } from "../../../src/commands/check.ts";
 import { runCommand } from "../../repository/docs/run-command.ts";
 import { LookingAhead, bareGitRepo, notified } from "../../support/samples/looking-ahead.ts";
 
@@ -15,15 +15,15 @@ test.each([
     { kind: "Notification", metadata: { name: "hook-pay", namespace: "fleet-default" }, spec },
   ];
   const text = objects.map((it) => JSON.stringify({ apiVersion: "signalman.dev/v1alpha1", ...it })).join("\n---\n");
-  expect(await runCommand(check, ["-"], text)).toMatchObject({ exitCode: 0, stdout: expect.stringMatching(output) });
+  expect(await runCommand(checkCommand, ["-"], text)).toMatchObject({ exitCode: 0, stdout: expect.stringMatching(output) });
 });
 
 test("its status warns until a ClusterNotification has the name, and it keeps its rules", () => {
   const player = new LookingAhead();
   player.restart(notified("fleet-default/hook-pay", spec), ...bareGitRepo("fleet-default/shop"));
-  const warned = { isRefused: false, problems: [], warnings: [{ code: "NothingToOverride" }] };
+  const warned = { isRejected: false, problems: [], warnings: [{ code: "NothingToOverride" }] };
   expect(player.reportOn("fleet-default/hook-pay")).toMatchObject(warned);
-  expect(player.state.notifications.resolution.clusterRulesOf("fleet-default")).toMatchObject([{ suspended: false }]);
+  expect(player.state.notifications.resolution.getClusterRules("fleet-default")).toMatchObject([{ suspended: false }]);
   player.rest(notified("/hook-pay", { destinations }));
   expect(player.reportOn("fleet-default/hook-pay")?.warnings).toBeUndefined();
 });

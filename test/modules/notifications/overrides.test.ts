@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterAll, describe, expect, test } from "vitest";
-import { check } from "../../../src/commands/check.ts";
-import { render } from "../../../src/commands/render.ts";
-import { replay } from "../../../src/commands/replay.ts";
+import { checkCommand } from "../../../src/commands/check.ts";
+import { renderCommand } from "../../../src/commands/render.ts";
+import { replayCommand } from "../../../src/commands/replay.ts";
 import { runCommand } from "../../repository/docs/run-command.ts";
 
 // Overrides as people write them, through the commands.
@@ -45,7 +45,7 @@ describe.each([
     ["with another URL", typed("override-of-url"), ["GitRepoReady /s13"]],
     ["if its GitRepo is absent", typed("override-of-url").replace("[s13]", "[other]"), ["GitRepoReady /all with token"]],
   ])("%s", async (_title, text, ofGitRepo) => {
-    const { stdout } = await runCommand(replay, [withSilentAgents, "--notification", "-"], named(text));
+    const { stdout } = await runCommand(replayCommand, [withSilentAgents, "--notification", "-"], named(text));
     expect(requestsIn(stdout)).toEqual([...ofGitRepo, ...Array<string>(3).fill("ClusterOffline /all with token")]);
   });
 });
@@ -58,18 +58,18 @@ test.each([
   [["--event", "GitRepoReady", "--notification", "hook-pay"], ["GitRepoReady /pay"]],
   [["--event", "ClusterOffline"], ["ClusterOffline /all with token"]],
 ])("render %j shows each receiver's request", async (flags, expected) => {
-  const { stdout, exitCode } = await runCommand(render, ["-", "--output", "json", ...flags], two);
+  const { stdout, exitCode } = await runCommand(renderCommand, ["-", "--output", "json", ...flags], two);
   expect([exitCode, requestsIn(stdout).toSorted()]).toEqual([0, expected]);
 });
 
 test("render and check show where each field comes from, and check shows no value", async () => {
-  const { stderr } = await runCommand(check, ["-"], two);
-  for (const text of [stderr, (await runCommand(render, ["-", "--event", "GitRepoReady"], two)).stdout]) {
+  const { stderr } = await runCommand(checkCommand, ["-"], two);
+  for (const text of [stderr, (await runCommand(renderCommand, ["-", "--event", "GitRepoReady"], two)).stdout]) {
     expect(text).toMatch(/webhook.url +Notification fleet-default\/hook-pay: spec.destinations\[0\].webhook.url\n/);
     expect(text).toMatch(/webhook.body +ClusterNotification hook: spec.destinations\[0\].webhook.body\n/);
     expect(text).toContain("not inherited from ClusterNotification hook: webhook.auth");
   }
-  const { stdout } = await runCommand(check, ["-", "--output", "json"], two);
+  const { stdout } = await runCommand(checkCommand, ["-", "--output", "json"], two);
   expect(JSON.parse(stdout).rules[0].fields).toContainEqual({
     field: "webhook.url",
     from: expect.objectContaining({ name: "hook-shop" }),
@@ -97,12 +97,12 @@ test.each([
   ["one GitRepo twice", quiet.replace("[pay]", '["sh*"]'), 0, [/"hook-pay" applies/, /"hook-pay" applies/]],
   ["a final destination", quiet.replace("      events:", "      final: true\n$&"), 1, [/FinalDestination/, /FinalDestination/]],
 ])("check of %s", async (_, text, code, said) => {
-  const { stdout, exitCode } = await runCommand(check, ["-"], text);
+  const { stdout, exitCode } = await runCommand(checkCommand, ["-"], text);
   expect([exitCode, linesOf(stdout)]).toEqual([code, said.map((it) => expect.stringMatching(it))]);
 });
 
 test("render tries a Notification that two files have in both forms", async () => {
   const args = ["test/modules/notifications/typed/control.yaml", "-", "--event", "GitRepoReady", "--output", "json"];
-  const { stdout } = await runCommand(render, args, typed("control").replace("/all", "/other"));
+  const { stdout } = await runCommand(renderCommand, args, typed("control").replace("/all", "/other"));
   expect(requestsIn(stdout).toSorted()).toEqual(["GitRepoReady /all with token", "GitRepoReady /other with token"]);
 });

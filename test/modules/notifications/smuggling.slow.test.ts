@@ -1,11 +1,11 @@
 import { marked, type Tokens } from "marked";
 import { expect, test } from "vitest";
-import type { ShownRequest } from "../../../src/commands/assumed-io.ts";
-import { validOf, checkSource } from "../../../src/commands/check/check-source.ts";
-import { renderTrial } from "../../../src/commands/render/render-trial.ts";
-import { sampleTrials } from "../../../src/commands/render/sample-trials.ts";
+import type { ShownRequest } from "../../../src/commands/dry-run-io.ts";
+import { getValidNotification, checkSource } from "../../../src/commands/check/check-source.ts";
+import { renderTestMessage } from "../../../src/commands/render/render-test-message.ts";
+import { buildSampleTestMessages } from "../../../src/commands/render/sample-test-messages.ts";
 import type { Message } from "../../../src/core/message/message.ts";
-import { sampleMessage } from "../../../src/core/message/sample-message.ts";
+import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
 
 /** Every format, with the message's texts wherever a template may put them. */
 const notification = `apiVersion: signalman.dev/v1alpha1
@@ -72,9 +72,9 @@ const hostile: readonly (readonly [what: string, text: string])[] = [
 
 /** Puts the text into every free-text field from Fleet, git or GitHub, and even into Kubernetes names. */
 function messageWith(text: string): Message {
-  const { gitRepo, pullRequests, rollout } = sampleMessage("GitRepoFailed");
+  const { gitRepo, pullRequests, rollout } = createSampleMessage("GitRepoFailed");
   const failed = { kind: "cluster", message: text, clusters: [{ cluster: text, bundle: text, message: text }] } as const;
-  return sampleMessage("GitRepoFailed", {
+  return createSampleMessage("GitRepoFailed", {
     gitRepo: { ...gitRepo, branch: text },
     pullRequests: pullRequests.map((it) => ({ ...it, title: text })),
     rollout: { failure: failed, clusters: { ...rollout.clusters, failedNames: [text] } },
@@ -84,16 +84,16 @@ function messageWith(text: string): Message {
 async function requestsOf(message: Message): Promise<ReadonlyMap<string, readonly ShownRequest[]>> {
   const checked = checkSource({ file: "-", text: notification });
   expect(checked.findings).toEqual([]);
-  const { trials } = sampleTrials(
-    checked.notifications.map(validOf).filter((it) => it !== null),
+  const { tests } = buildSampleTestMessages(
+    checked.notifications.map(getValidNotification).filter((it) => it !== null),
     message.event,
   );
   const sent = new Map<string, readonly ShownRequest[]>();
-  for (const { rule, stream } of trials) {
+  for (const { rule, stream } of tests) {
     const instance = { name: "", cluster: "c", shard: "" };
     const signal = new AbortController().signal;
-    const { requests } = await renderTrial(
-      { rule, message, stream, unfit: "" },
+    const { requests } = await renderTestMessage(
+      { rule, message, stream, skipReason: "" },
       { instance, settings: { gheHost: "", gitHubApiUrl: "" }, signal },
     );
     sent.set(rule.destination, requests);

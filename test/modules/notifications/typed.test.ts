@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
-import { check } from "../../../src/commands/check.ts";
-import { render } from "../../../src/commands/render.ts";
-import { send } from "../../../src/commands/send.ts";
+import { checkCommand } from "../../../src/commands/check.ts";
+import { renderCommand } from "../../../src/commands/render.ts";
+import { sendCommand } from "../../../src/commands/send.ts";
 import { resolveRules } from "../../../src/core/notification/resolving/resolve.ts";
 import { runCommand } from "../../repository/docs/run-command.ts";
 import { type SendStage, startSendStage } from "../../support/samples/send-stage.ts";
@@ -26,7 +26,7 @@ ${[...lines, ...webhook].map((it) => `      ${it}\n`).join("")}`;
 }
 
 async function checked(lines: readonly string[]) {
-  const { exitCode, stdout } = await runCommand(check, ["-"], fileOf(...lines));
+  const { exitCode, stdout } = await runCommand(checkCommand, ["-"], fileOf(...lines));
   return { exitCode, said: stdout.split("\n").filter(Boolean) };
 }
 
@@ -93,7 +93,7 @@ test.each([
 
 test("a stage in another letter case than its target gets a warning", async () => {
   const file = `${fileOf('when: stage == "Prod"')}  targets: [{ name: prod, match: { clusterGroup: prod } }]\n`;
-  expect(await runCommand(check, ["-"], file)).toMatchObject({
+  expect(await runCommand(checkCommand, ["-"], file)).toMatchObject({
     exitCode: 0,
     stdout: expect.stringContaining('Did you mean "prod"?') as string,
   });
@@ -101,7 +101,7 @@ test("a stage in another letter case than its target gets a warning", async () =
 
 test("`render` gives the warning beside its silence", async () => {
   const file = fileOf('when: app.namespace == "payments"', "events: [GitRepoFailed]");
-  expect((await runCommand(render, ["-", "--event=GitRepoFailed"], file)).stderr).toContain("List AppFailed in events");
+  expect((await runCommand(renderCommand, ["-", "--event=GitRepoFailed"], file)).stderr).toContain("List AppFailed in events");
 });
 
 test("in the cluster, a filter is judged by the events that it inherits, and stays in force", () => {
@@ -109,7 +109,7 @@ test("in the cluster, a filter is judged by the events that it inherits, and sta
   const own = notification(`destinations: [{ name: chat, when: 'app.name == "shop"' }]`);
   const resolution = resolveRules([above, own]);
   expect(resolution.warnings).toMatchObject([{ notification: own.identity, problem: { code: "IdleFilter" } }]);
-  expect(resolution.rulesOf(gitRepo()).rules).toHaveLength(1);
+  expect(resolution.getRules(gitRepo()).rules).toHaveLength(1);
   const mended = clusterNotification(
     "destinations: [{ name: chat, events: [AppFailed], webhook: { url: https://example.com } }]",
   );
@@ -125,7 +125,7 @@ describe("`send` with a URL in a Secret", () => {
     const data = { url: Buffer.from(stored.replace("URL", `${stage.receiverUrl}/hook`)).toString("base64") };
     stage.objects.create(kinds.secret, { metadata: { name: "slack" }, data }, { nowMs: 0, namespace: "fleet-default" });
     const flags = ["--event=AppFailed", "--allow-egress=127.0.0.0/8", `--kubeconfig=${stage.kubeconfig}`];
-    const { stderr } = await runCommand(send, ["-", ...flags], file);
+    const { stderr } = await runCommand(sendCommand, ["-", ...flags], file);
     return { stderr, paths: stage.receiver.accepted().map((it) => it.path) };
   }
 

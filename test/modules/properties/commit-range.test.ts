@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { octokitTo } from "../../../simulator/simulation/simulated-octokit.ts";
 import type { CommitNode } from "../../../src/core/git/relation.ts";
 import { limits } from "../../../src/core/limits.ts";
-import { commitRange } from "../../../src/hosts/github/commit-range.ts";
+import { fetchCommitRange } from "../../../src/hosts/github/commit-range.ts";
 import { type GitGraph, GitGraphs } from "./git-graph.ts";
 import { type RandomCommit, randomHistories } from "./random-history.ts";
 
@@ -27,7 +27,7 @@ function listed(git: GitGraph, history: readonly RandomCommit[], pair: Pair): re
     .toReversed();
 }
 
-/** Runs `commitRange` against a GitHub that returns `list` in pages. If `list` is null, GitHub finds no common ancestor. */
+/** Runs `fetchCommitRange` against a GitHub that returns `list` in pages. If `list` is null, GitHub finds no common ancestor. */
 async function found({ base, head }: Pair, list: readonly CommitNode[] | null): Promise<readonly CommitNode[]> {
   const octokit = octokitTo(async ({ path, query }) => {
     expect(path).toBe(`/repos/acme/shop/compare/${base}...${head}`);
@@ -43,7 +43,7 @@ async function found({ base, head }: Pair, list: readonly CommitNode[] | null): 
     return await Promise.resolve({ status: 200, headers: {}, data: { total_commits: list.length, commits } });
   });
   const { signal } = new AbortController();
-  const range = await commitRange({ octokit, repository, signal, login: async () => "" }, base, head);
+  const range = await fetchCommitRange({ octokit, repository, signal, login: async () => "" }, base, head);
   return range.map(({ sha, parents }) => ({ sha, parents }));
 }
 

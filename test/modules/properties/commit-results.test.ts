@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { withShownStates } from "../../../src/core/delivery/stream/shown-states.ts";
+import { setShownStates } from "../../../src/core/delivery/stream/shown-states.ts";
 import { sampleRollout } from "../../support/samples/rollout.ts";
-import { resultsToReport } from "../../../src/core/reports/commits/commit-results.ts";
-import { withTip } from "../../../src/core/reports/commits/tip.ts";
-import { type SeenCommit, emptyJournal, observe } from "../../../src/core/delivery/stream/journal.ts";
-import { KnownCommits } from "../../../src/core/git/known-commits.ts";
-import { visitsAfter } from "../../../src/core/git/visits.ts";
+import { collectResultsToReport } from "../../../src/core/reports/commits/commit-results.ts";
+import { advanceJournalTip } from "../../../src/core/reports/commits/tip.ts";
+import { type SeenCommit, emptyJournal, observeRollout } from "../../../src/core/delivery/stream/journal.ts";
+import { AncestryCache } from "../../../src/core/git/ancestry-cache.ts";
+import { updateReflog } from "../../../src/core/git/reflog.ts";
 import type { CommitNode } from "../../../src/core/git/relation.ts";
 import { type GitGraph, GitGraphs } from "./git-graph.ts";
 import { randomHistories } from "./random-history.ts";
@@ -26,21 +26,21 @@ const at = (history: readonly CommitNode[], place: number) => history[place % hi
 
 /** The status of each commit after the walk's last commit runs and all messages are sent. */
 function shownAtLast(history: readonly CommitNode[], walk: Walk): ReadonlyMap<string, SeenCommit> {
-  const commits = new KnownCommits();
+  const commits = new AncestryCache();
   commits.add(history);
-  const relation = (base: string, head: string) => commits.relation({ base, head }) ?? "unknownYet";
+  const relation = (base: string, head: string) => commits.findRelation({ base, head }) ?? "unknownYet";
   const last = walk.slice(-1).map((it) => ({ ...it, phase: "ready", isTold: true }) as const);
   let known = emptyJournal;
   for (const { place, phase, isTold } of [...walk, ...last]) {
     const commit = at(history, place);
     const key = { gitRepoUid: "u", commit, generation: 1, forceSyncGeneration: 0 };
-    known = observe(known, sampleRollout(key.commit, phase, { key }), { seenCommitsMax: 100, now: 1 });
+    known = observeRollout(known, sampleRollout(key.commit, phase, { key }), { seenCommitsMax: 100, now: 1 });
     if (!isTold) continue;
     const words = new Map<string, SeenCommit["shows"]>([[commit, phase === "deploying" ? "pending" : "ended"]]);
-    for (const it of resultsToReport(known, { isReady: phase === "ready" }, { relation })) words.set(it.commit, it.result);
-    known = withShownStates(known, words);
+    for (const it of collectResultsToReport(known, { isReady: phase === "ready" }, { relation })) words.set(it.commit, it.result);
+    known = setShownStates(known, words);
   }
-  return new Map(known.turns.map((it) => [it.commit, it]));
+  return new Map(known.commits.map((it) => [it.commit, it]));
 }
 
 /** The statuses that a commit may show. They follow from its relation (by `git rev-list`) to the running commit. */
@@ -77,30 +77,30 @@ test("the journal's tip changes no result, whatever steps Fleet takes and whiche
   const longWalks = fc.array(walks, { minLength: 3, maxLength: 5 }).map((it) => it.flat());
   let savedCount = 0;
   const property = fc.property(randomHistories, longWalks, (history, walk) => {
-    const commits = new KnownCommits();
+    const commits = new AncestryCache();
     commits.add(history);
     let askedCount = 0;
-    const relation = (base: string, head: string) => (askedCount++, commits.relation({ base, head }) ?? "unknownYet");
+    const relation = (base: string, head: string) => (askedCount++, commits.findRelation({ base, head }) ?? "unknownYet");
     let journal = emptyJournal;
     for (const { place, phase, isTold } of walk) {
       const [commit, isReady] = [at(history, place), phase === "ready"];
       const key = { gitRepoUid: "u", commit, generation: 1, forceSyncGeneration: 0 };
-      const visits = visitsAfter(journal.visits ?? [], {
+      const reflog = updateReflog(journal.reflog ?? [], {
         commit,
         ref: null,
-        isNew: journal.turns.at(-1)?.commit !== commit,
+        isNew: journal.commits.at(-1)?.commit !== commit,
         isReady,
       });
-      journal = { ...observe(journal, sampleRollout(commit, phase, { key }), { seenCommitsMax: 6, now: 1 }), visits };
-      const withoutTip = { ...journal, turns: journal.turns.map((it) => ({ ...it, isTip: undefined })) };
+      journal = { ...observeRollout(journal, sampleRollout(commit, phase, { key }), { seenCommitsMax: 6, now: 1 }), reflog };
+      const withoutTip = { ...journal, commits: journal.commits.map((it) => ({ ...it, isTip: undefined })) };
       askedCount = 0;
-      const commitResults = resultsToReport(withoutTip, { isReady }, { relation });
+      const commitResults = collectResultsToReport(withoutTip, { isReady }, { relation });
       const fullCount = askedCount;
-      expect(resultsToReport(journal, { isReady }, { relation })).toEqual(commitResults);
+      expect(collectResultsToReport(journal, { isReady }, { relation })).toEqual(commitResults);
       if (askedCount < 2 * fullCount) savedCount += 1;
       const words = new Map<string, SeenCommit["shows"]>(commitResults.map((it) => [it.commit, it.result]));
-      if (isTold) journal = withShownStates(journal, words.set(commit, phase === "deploying" ? "pending" : "ended"));
-      journal = withTip(journal, { relation });
+      if (isTold) journal = setShownStates(journal, words.set(commit, phase === "deploying" ? "pending" : "ended"));
+      journal = advanceJournalTip(journal, { relation });
     }
   });
   fc.assert(property, { numRuns: 1_000 });

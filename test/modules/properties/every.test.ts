@@ -1,8 +1,8 @@
 import { listing } from "../../support/samples/landings.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Knowledge } from "../../../src/core/state/knowledge.ts";
-import { KnownCommits } from "../../../src/core/git/known-commits.ts";
+import type { CommitGraph } from "../../../src/core/state/commit-graph.ts";
+import { AncestryCache } from "../../../src/core/git/ancestry-cache.ts";
 import type { CommitNode } from "../../../src/core/git/relation.ts";
 import type { Message } from "../../../src/core/message/message.ts";
 import type { RolloutPhase } from "../../../src/core/verdict/rollout.ts";
@@ -25,10 +25,10 @@ type Look = (typeof looks extends fc.Arbitrary<infer T> ? T : never)[number];
 const events = new Set(["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"] as const);
 
 /** Every commit merged a pull request of its own. */
-function knowledgeOf(history: readonly CommitNode[]): Knowledge {
-  const commits = new KnownCommits();
+function knowledgeOf(history: readonly CommitNode[]): CommitGraph {
+  const commits = new AncestryCache();
   commits.add(history);
-  const relation = (base: string, head: string) => commits.relation({ base, head }) ?? "unknownYet";
+  const relation = (base: string, head: string) => commits.findRelation({ base, head }) ?? "unknownYet";
   const isIn = (sha: string, head: string) => head !== "" && ["same", "ahead"].includes(relation(sha, head));
   return {
     relation,

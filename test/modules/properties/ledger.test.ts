@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { restoreLedger, storeLedger, storedLedger } from "../../../src/core/delivery/storage/stored-ledger.ts";
-import { type Landing, changedFileOf } from "../../../src/core/git/landing.ts";
-import { bounded, tracedEntriesMax, tracedMs } from "../../../src/core/pull-requests/bounded.ts";
-import { withCulprits } from "../../../src/core/pull-requests/failures.ts";
-import { type Ledger, emptyLedger, isGreen } from "../../../src/core/pull-requests/ledger.ts";
-import { moved } from "../../../src/core/pull-requests/move.ts";
-import { withImpacts } from "../../../src/core/pull-requests/impacts.ts";
-import { afterSuccess, whileUnderWay } from "../../../src/core/pull-requests/words.ts";
+import { type Landing, parseChangedFile } from "../../../src/core/git/landing.ts";
+import { trimLedger, tracedEntriesMax, tracedMs } from "../../../src/core/pull-requests/trim-ledger.ts";
+import { markCulpritsFailed } from "../../../src/core/pull-requests/failures.ts";
+import { type Ledger, emptyLedger, isEntrySuccessful } from "../../../src/core/pull-requests/ledger.ts";
+import { advanceLedger } from "../../../src/core/pull-requests/advance-ledger.ts";
+import { assignImpacts } from "../../../src/core/pull-requests/impacts.ts";
+import { applySuccess, applyRevertsAndReturns } from "../../../src/core/pull-requests/transitions.ts";
 import { brokenInvariants } from "../../support/samples/ledger-invariants.ts";
 
 // Pull requests set the same few values again and again, and Fleet jumps between their commits. The truth is in the values.
@@ -32,7 +32,7 @@ function landingOf(history: readonly Values[], number: number): Landing {
     value === before[key] ? [] : [`-key${key}: ${before[key]}`, `+key${key}: ${value}`],
   );
   const pullRequest = { number, mergeCommit: `${number}`, headSha: "", title: "", url: "" };
-  const files = [changedFileOf({ path: "values.yaml", oldPath: "values.yaml", patch: patch.join("\n") })];
+  const files = [parseChangedFile({ path: "values.yaml", oldPath: "values.yaml", patch: patch.join("\n") })];
   return { commit: `${number}`, pullRequest, files, carries: [] };
 }
 
@@ -47,25 +47,29 @@ interface Visit {
 }
 
 /** Takes the ledger to a commit and its outcome, and through the store. */
-function played(ledger: Ledger, history: readonly Values[], { at, isReady, ms, change = "some", keepsTold = true }: Visit) {
+function played(
+  ledger: Ledger,
+  history: readonly Values[],
+  { at, isReady, ms, change = "some", keepsTold: keepsReported = true }: Visit,
+) {
   const range = (base: number, head: number) =>
     history.flatMap((_, it) => (it > base && it <= head ? [landingOf(history, it)] : []));
   const [from, to] = [Number(ledger.commit), { commit: `${at}`, ms, ready: 1, total: 1 }];
-  const reading = { place: () => "inside" as const, numberPrefix: "#" };
+  const reading = { locate: () => "inside" as const, numberPrefix: "#" };
   const arrived =
-    from === at ? ledger : moved(ledger, { to, gained: range(from, at), lost: range(at, from), isExact: true }, reading);
-  const kept = bounded(arrived, { now: ms, told: ledger.version, keepsTold });
-  const placed = withImpacts(whileUnderWay(kept, to), { commit: to.commit, change, mixedWith: [] });
+    from === at ? ledger : advanceLedger(ledger, { to, gained: range(from, at), lost: range(at, from), isExact: true }, reading);
+  const kept = trimLedger(arrived, { now: ms, reportedVersion: ledger.version, keepsReported });
+  const placed = assignImpacts(applyRevertsAndReturns(kept, to), { commit: to.commit, change, mixedWith: [] });
   const trouble = {
-    standingSinceMs: undefined,
+    preexistingSinceMs: undefined,
     causeCommit: undefined,
     hasOpenChange: false,
-    onlyOf: undefined,
+    onlyCommits: undefined,
     failedNames: [],
   };
   const judged = isReady
-    ? afterSuccess(placed, { ...to, departureFrom: (commit) => ({ from: commit, how: "rollback" }) }, "#")
-    : withCulprits(placed, [{ ...to, ...trouble }], "#");
+    ? applySuccess(placed, { ...to, getRollbackFrom: (commit) => ({ from: commit, how: "rollback" }) }, "#")
+    : markCulpritsFailed(placed, [{ ...to, ...trouble }], "#");
   const restored = restoreLedger(storedLedger.parse(JSON.parse(JSON.stringify(storeLedger(judged)))));
   expect(restored).toEqual({ ...judged, entries: judged.entries.map((it) => ({ ...it, pullRequest: undefined })) });
   expect(brokenInvariants(restored)).toEqual([]);
@@ -91,10 +95,11 @@ interface Edited {
 }
 
 function expectWordOfEdited(was: State, is: State, { isUndone, isTakenBack, hasRun }: Edited): void {
-  const [former, word] = [was?.word, is?.word];
+  const [former, word] = [was?.status, is?.status];
   if (isUndone && isTakenBack) expect(word).toBe("reverted");
-  else if (former === "reverted" || (isUndone && former !== "deployed")) expect(isGreen(is!) && former !== "changed").toBe(false);
-  else if (former === "failed") expect(word !== "deployed" && !isGreen(is!)).toBe(true);
+  else if (former === "reverted" || (isUndone && former !== "deployed"))
+    expect(isEntrySuccessful(is!) && former !== "changed").toBe(false);
+  else if (former === "failed") expect(word !== "deployed" && !isEntrySuccessful(is!)).toBe(true);
   // A change that has run was deployed, also if it returns from a rollback with later edits.
   else if (former !== "deployed" && !(hasRun && is?.changedSince)) expect(["changed", "reverted", "unconfirmed"]).toContain(word);
 }
@@ -113,15 +118,16 @@ test("after each success, every word agrees with the values that run", () => {
         const [was, is] = [before, ledger].map((it) => it.entries.find((entry) => entry.number === number)?.state);
         const keys = [0, 1, 2].filter((key) => history[number]![key] !== history[number - 1]![key]);
         const isLike = (commit: number) => keys.every((key) => history[at]![key] === history[commit]![key]);
-        seen.add(`${is?.word}`);
+        seen.add(`${is?.status}`);
         if (number <= at && isLike(number)) ran.add(number);
         // A change whose values an older commit has too can be there without its own commit.
         const hasTwin = history.slice(0, number).some((values) => keys.every((key) => values[key] === history[number]![key]));
         if (hasTwin && is !== undefined && walk.some((it) => it.place % history.length < number)) continue;
-        const isTakenBack = was?.word !== "rolledBack" && bringsExactRevert(history, number, { from: Number(before.commit), at });
+        const isTakenBack =
+          was?.status !== "rolledBack" && bringsExactRevert(history, number, { from: Number(before.commit), at });
         // A change that was already reverted is not rolled back as well.
-        if (number > at) expect(is?.word ?? "rolledBack").toBe(was?.word === "reverted" ? "reverted" : "rolledBack");
-        else if (isLike(number)) expect(is?.word).toBe("deployed");
+        if (number > at) expect(is?.status ?? "rolledBack").toBe(was?.status === "reverted" ? "reverted" : "rolledBack");
+        else if (isLike(number)) expect(is?.status).toBe("deployed");
         else expectWordOfEdited(was, is, { isUndone: isLike(number - 1), isTakenBack, hasRun: ran.has(number) });
       }
     }
@@ -138,7 +144,7 @@ test("an undoing is noticed for 30 landings and for seven days, and a ledger sta
       played(it, history, { at, isReady: true, ms: at >= last - 1 ? pauseMs : 0 });
     const ledger = history.reduce(play, start);
     expect(JSON.stringify(storeLedger(ledger)).length).toBeLessThan(9_000);
-    return ledger.entries.find((it) => it.number === 1)?.state.word;
+    return ledger.entries.find((it) => it.number === 1)?.state.status;
   };
   const words = [
     wordAfter(tracedEntriesMax - 1, 0),
@@ -158,15 +164,15 @@ test.each([
   const history = values.map((it) => [it]);
   const together = played(start, history, { at: 2, isReady: true, ms: 0, change: "none" });
   const later = played(together, history, { at, isReady: true, ms: 1 });
-  expect([together, later].map((it) => it.entries[1]?.state.word)).toEqual(["unchanged", word]);
+  expect([together, later].map((it) => it.entries[1]?.state.status)).toEqual(["unchanged", word]);
 });
 
 test("a change that ran for over seven days is still reported as rolled back, and is forgotten later", () => {
   const history = [[0], [1]];
   const ran = played(start, history, { at: 1, isReady: true, ms: 0 });
   const back = played(ran, history, { at: 0, isReady: true, ms: 2 * tracedMs, keepsTold: false });
-  expect(back.entries.map((it) => it.state.word)).toEqual(["rolledBack"]);
-  expect(bounded(back, { now: 4 * tracedMs, told: back.version, keepsTold: false }).entries).toEqual([]);
+  expect(back.entries.map((it) => it.state.status)).toEqual(["rolledBack"]);
+  expect(trimLedger(back, { now: 4 * tracedMs, reportedVersion: back.version, keepsReported: false }).entries).toEqual([]);
 });
 
 test("entries that were cut or edited by hand are refused, and do not throw", () => {

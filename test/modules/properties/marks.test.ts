@@ -8,14 +8,14 @@ import { botLogin, SimulatedGitHub } from "../../../simulator/simulation/simulat
 import type { Ask } from "../../../simulator/simulation/simulated-github-call.ts";
 import { octokitTo } from "../../../simulator/simulation/simulated-octokit.ts";
 import { limits } from "../../../src/core/limits.ts";
-import { sentDocument } from "../../../src/core/message/event-document.ts";
+import { buildEventData } from "../../../src/core/message/event-document.ts";
 import type { CommitResult, Message } from "../../../src/core/message/message.ts";
-import { sampleMessage } from "../../../src/core/message/sample-message.ts";
+import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
 import { hostKinds } from "../../../src/core/destination/kinds.ts";
-import { checkRun } from "../../../src/hosts/github/check-run.ts";
-import { deployment } from "../../../src/hosts/github/deployment.ts";
+import { checkRunDestination } from "../../../src/hosts/github/check-run.ts";
+import { deploymentDestination } from "../../../src/hosts/github/deployment.ts";
 import type { Attempt, Destination, DestinationIo } from "../../../src/destinations/destination.ts";
-import { repositoryDispatch } from "../../../src/hosts/github/repository-dispatch.ts";
+import { dispatchDestination } from "../../../src/hosts/github/repository-dispatch.ts";
 import { SlotMemories } from "../../../src/engine/slot-memories.ts";
 import { VirtualClock } from "../../../src/clock/virtual-clock.ts";
 import { attemptOf, neverAborted } from "../github/destination-under-test.ts";
@@ -64,7 +64,7 @@ function messagesOf(walk: readonly Step[]): readonly PlannedMessage[] {
     else if (place >= from) from = -1;
     const relation = isBack ? "behind" : place > current ? "ahead" : "same";
     const named = isBack ? { commit: shaOf(current), rolledBackTo: shaOf(place) } : { commit: shaOf(place) };
-    const message = sampleMessage(isBack ? "GitRepoRolledBack" : events[outcome], {
+    const message = createSampleMessage(isBack ? "GitRepoRolledBack" : events[outcome], {
       ...named,
       epoch,
       sequence: index + 1,
@@ -126,10 +126,10 @@ function ioOf(gitHub: SimulatedGitHub, { slots, lost, nowMs = 0, ledger = new Le
   return {
     host: hostThrough(async () => octokitTo(ask), botLogin),
     http: unexpected,
-    secret: unexpected,
+    readSecret: unexpected,
     now: () => nowMs,
-    inSlot: (slot, work) => slots.inSlot(slot, work),
-    rows: () => [],
+    withSlot: (slot, work) => slots.withSlot(slot, work),
+    getRows: () => [],
   };
 }
 
@@ -192,7 +192,7 @@ describe("what GitHub shows at the end of a random walk over commits, some answe
   test("one check run on each commit, which says what became of it", async () => {
     const property = fc.asyncProperty(walks, async (walk) => {
       const gitHub = await deliver(walk, {
-        destination: checkRun,
+        destination: checkRunDestination,
         config: hostKinds.checkRun.config({}),
       });
       const shown = gitHub.latestStatuses().map(({ sha, state }) => `${sha} ${state}`);
@@ -204,7 +204,7 @@ describe("what GitHub shows at the end of a random walk over commits, some answe
   test("one deployment for each rollout, and the last one is what runs", async () => {
     const config = hostKinds.deployment.config({});
     const property = fc.asyncProperty(walks, async (walk) => {
-      const gitHub = await deliver(walk, { destination: deployment, config });
+      const gitHub = await deliver(walk, { destination: deploymentDestination, config });
       const shown = gitHub.latestStatuses().map(({ sha, state }) => `${sha} ${state}`);
       expect(shown.toReversed()).toEqual(expectedDeployments(walk));
     });
@@ -223,19 +223,19 @@ describe("what GitHub shows at the end of a random walk over commits, some answe
 test("a workflow gets each message with the documented payload, and a repetition has the same id", async () => {
   const message = fc.record({ event: fc.constantFrom("GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"), sequence: fc.nat() });
   const property = fc.asyncProperty(message, fc.option(fc.constant(0)), async ({ event, sequence }, lost) => {
-    const said = { ...sampleMessage(event), sequence };
+    const said = { ...createSampleMessage(event), sequence };
     const gitHub = new SimulatedGitHub();
     const ledger = new Ledger();
     const slots = new SlotMemories();
     for (const each of [lost, null]) {
       const io = ioOf(gitHub, { slots, lost: each, ledger });
       const config = { type: "repositoryDispatch", eventType: "fleet" } as const;
-      if ((await repositoryDispatch.apply(attemptOf(config, said), io, neverAborted)).kind === "delivered") break;
+      if ((await dispatchDestination.apply(attemptOf(config, said), io, neverAborted)).kind === "delivered") break;
     }
     const got = ledger.of("hook");
     expect(got.map(({ id }) => id)).toEqual(lost === null ? [said.id] : [said.id, said.id]);
     const timestamp = new Date(said.createdMs).toISOString();
-    const payload = { type: event, timestamp, stream: "a stream", sequence, data: sentDocument(said) };
+    const payload = { type: event, timestamp, stream: "a stream", sequence, data: buildEventData(said) };
     for (const { body } of got) expect(JSON.parse(body)).toEqual(payload);
   });
   await fc.assert(property, { numRuns: 50 });

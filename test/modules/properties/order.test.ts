@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { intend } from "../../../src/core/delivery/storage/intent.ts";
-import { receivedAfter } from "../../../src/core/delivery/stream/received.ts";
+import { recordIntent } from "../../../src/core/delivery/storage/intent.ts";
+import { applyReceivedMessage } from "../../../src/core/delivery/stream/received.ts";
 import { type StreamState, newStream } from "../../../src/core/delivery/stream/stream.ts";
-import { possiblePositions } from "../../../src/core/delivery/stream/receiver-position.ts";
-import { admit } from "../../../src/core/git/admit.ts";
-import { KnownCommits } from "../../../src/core/git/known-commits.ts";
+import { listPossiblePositions } from "../../../src/core/delivery/stream/receiver-position.ts";
+import { admitCommit } from "../../../src/core/git/admit.ts";
+import { AncestryCache } from "../../../src/core/git/ancestry-cache.ts";
 import type { CommitNode } from "../../../src/core/git/relation.ts";
-import { sampleMessage } from "../../../src/core/message/sample-message.ts";
+import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
 import { randomHistories } from "./random-history.ts";
 
 /** A commit that Fleet shows, and the outcome if it is sent. `refused`: it did not arrive, but the sender need not know. */
@@ -24,10 +24,10 @@ interface Sent {
   readonly relation: string;
 }
 
-type Cursor = (stream: StreamState) => ReturnType<typeof possiblePositions>;
+type Cursor = (stream: StreamState) => ReturnType<typeof listPossiblePositions>;
 
 function play(history: readonly CommitNode[], shows: readonly Show[], cursor: Cursor): readonly Sent[] {
-  const commits = new KnownCommits();
+  const commits = new AncestryCache();
   commits.add(history);
   const identity = { gitRepoNamespace: "fleet-default", gitRepoName: "shop", target: "", subject: "" };
   const notification = { kind: "Notification", namespace: "fleet-default", name: "n" } as const;
@@ -36,16 +36,19 @@ function play(history: readonly CommitNode[], shows: readonly Show[], cursor: Cu
   for (const { position, isWanted, outcome } of shows) {
     const commit = history[position % history.length]?.sha ?? "";
     const candidate = { commit, wanted: isWanted };
-    const told = admit({ seen: cursor(stream), candidate }, (base) => commits.relation({ base, head: commit }) ?? "unknownYet");
+    const told = admitCommit(
+      { seen: cursor(stream), candidate },
+      (base) => commits.findRelation({ base, head: commit }) ?? "unknownYet",
+    );
     if (told.kind !== "admit") continue;
     const message = {
-      ...sampleMessage("GitRepoReady"),
+      ...createSampleMessage("GitRepoReady"),
       commit,
       epoch: told.epoch,
       rolledBackFrom: told.relation === "behind" ? told.base : "",
     };
-    intend(stream, message);
-    if (outcome === "delivered") Object.assign(stream, receivedAfter(stream, message));
+    recordIntent(stream, message);
+    if (outcome === "delivered") Object.assign(stream, applyReceivedMessage(stream, message));
     sent.push({ commit, relation: told.relation });
   }
   return sent;
@@ -53,13 +56,13 @@ function play(history: readonly CommitNode[], shows: readonly Show[], cursor: Cu
 
 /** Messages that claim to be at least as new as all earlier ones, although a possibly delivered message contradicts it. */
 function lies(history: readonly CommitNode[], sent: readonly Sent[]): readonly Sent[] {
-  const commits = new KnownCommits();
+  const commits = new AncestryCache();
   commits.add(history);
   let since: Sent[] = [];
   return sent.filter((it) => {
     if (it.relation === "behind" || it.relation === "diverged") since = [];
     const isLie = since.some(
-      ({ commit }) => !["same", "ahead"].includes(commits.relation({ base: commit, head: it.commit }) ?? ""),
+      ({ commit }) => !["same", "ahead"].includes(commits.findRelation({ base: commit, head: it.commit }) ?? ""),
     );
     since.push(it);
     return isLie;
@@ -71,7 +74,7 @@ const shows = fc.array(show, { minLength: 2, maxLength: 25 });
 describe("the order of a stream, on random histories and outcomes", () => {
   test("a commit is reported as newer only if it descends from every commit that may have arrived", () => {
     const property = fc.property(randomHistories, shows, (history, shown) => {
-      expect(lies(history, play(history, shown, possiblePositions))).toEqual([]);
+      expect(lies(history, play(history, shown, listPossiblePositions))).toEqual([]);
     });
     fc.assert(property, { numRuns: 500 });
   });

@@ -2,7 +2,7 @@ import { sampleLanding } from "../../support/samples/landings.ts";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { CommitNode } from "../../../src/core/git/relation.ts";
-import { concernedBy } from "../../../src/core/message/pull-request-view.ts";
+import { listAffectedPullRequests } from "../../../src/core/message/pull-request-view.ts";
 import { sampleRule } from "../../support/samples/rollout.ts";
 import { StreamWorld } from "../../stories/random-worlds/stream-world.ts";
 import { GitGraphs } from "./git-graph.ts";
@@ -65,8 +65,8 @@ function shownStates(
     world.rest(3_600_000);
   }
   const shown = new Map<string, string>();
-  for (const { mergeCommit, state } of world.received.flatMap(({ message }) => concernedBy(message)))
-    shown.set(mergeCommit, state?.word ?? "nothing");
+  for (const { mergeCommit, state } of world.received.flatMap(({ message }) => listAffectedPullRequests(message)))
+    shown.set(mergeCommit, state?.status ?? "nothing");
   return shown;
 }
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { KnownGit } from "../../../src/core/git/known-git.ts";
-import { KnownCommits } from "../../../src/core/git/known-commits.ts";
+import { GitCache } from "../../../src/core/git/git-cache.ts";
+import { AncestryCache } from "../../../src/core/git/ancestry-cache.ts";
 import type { CommitNode } from "../../../src/core/git/relation.ts";
 import { isNight } from "../../night.ts";
 import { GitGraphs } from "./git-graph.ts";
@@ -24,9 +24,9 @@ describe("which commit is newer, on random histories with merges, criss-cross, o
   test("a fully known graph agrees with `git merge-base`", () => {
     const property = fc.property(randomHistories, picks, (history, picked) => {
       const git = graphs.write(history);
-      const commits = new KnownCommits();
+      const commits = new AncestryCache();
       commits.add(history);
-      for (const pair of pairsOf(history, picked)) expect(commits.relation(pair)).toBe(git.relation(pair));
+      for (const pair of pairsOf(history, picked)) expect(commits.findRelation(pair)).toBe(git.relation(pair));
     });
     fc.assert(property, { numRuns });
   });
@@ -34,13 +34,13 @@ describe("which commit is newer, on random histories with merges, criss-cross, o
   test("conclusions from comparisons, in any order, never contradict git", () => {
     const property = fc.property(randomHistories, picks, picks, (history, asked, wanted) => {
       const git = graphs.write(history);
-      const known = new KnownGit();
+      const known = new GitCache();
       for (const pair of pairsOf(history, asked)) {
         known.relation({ repository, ...pair }, 0);
         const listed = new Set(git.range(pair));
         const commits = history.filter(({ sha }) => listed.has(sha));
-        for (const inquiry of known.takeDue(0))
-          known.answer({ inquiry, answer: { kind: "relation", relation: git.relation(pair), commits }, askedMs: 0 }, 0);
+        for (const query of known.takeDue(0))
+          known.answer({ query, answer: { kind: "relation", relation: git.relation(pair), commits }, requestedMs: 0 }, 0);
         expect(known.relation({ repository, ...pair }, 0)).toBe(git.relation(pair));
       }
       for (const pair of pairsOf(history, wanted))

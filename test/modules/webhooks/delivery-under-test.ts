@@ -1,12 +1,12 @@
 import { MemoryDeliveryStore } from "../../../src/commands/replay/memory-delivery-store.ts";
 import { newCoreState } from "../../../src/core/state/core-state.ts";
-import { anyRepository } from "../../../src/core/notification/resolving/repository-policy.ts";
+import { allowAnyRepository } from "../../../src/core/notification/resolving/repository-policy.ts";
 import type { NotificationReport, NotificationWarning } from "../../../src/core/state/core-effect.ts";
-import type { Note } from "../../../src/core/delivery/stream/effect.ts";
-import { project } from "../../../src/core/fleet/project.ts";
+import type { DeliveryNote } from "../../../src/core/delivery/stream/effect.ts";
+import { projectObject } from "../../../src/core/fleet/project.ts";
 import { Actor } from "../../../src/engine/actor.ts";
 import { Engine } from "../../../src/engine/engine.ts";
-import { createNotes } from "../../../src/engine/notes.ts";
+import { createNoteHandler } from "../../../src/engine/notes.ts";
 import { SlotMemories } from "../../../src/engine/slot-memories.ts";
 import { VirtualClock } from "../../../src/clock/virtual-clock.ts";
 import { createHttpClient } from "../../../src/http/client.ts";
@@ -32,7 +32,7 @@ const failedGitRepo = {
   },
 };
 
-type MessageNote = Extract<Note, { readonly message: unknown }>;
+type MessageNote = Extract<DeliveryNote, { readonly message: unknown }>;
 
 /** The engine with the real HTTP client and a virtual clock. It reports one failed rollout to one Notification's webhooks. */
 export class DeliveryUnderTest {
@@ -54,7 +54,7 @@ export class DeliveryUnderTest {
   async start(webhooks: Readonly<Record<string, object>>, order: "latest" | "every" = "latest"): Promise<void> {
     const log = createLog({ level: "debug", destination: { write: (line) => this.log.push(line) } });
     const metrics = await this.#metrics;
-    const tell = createNotes({
+    const tell = createNoteHandler({
       log,
       metrics,
       now: () => this.clock.now(),
@@ -68,9 +68,9 @@ export class DeliveryUnderTest {
       host: { relation: nowhere, branchHead: nowhere, pullRequests: nowhere, pullRequest: nowhere },
       io: () => ({
         host: hostThrough(unexpected),
-        secret: unexpected,
+        readSecret: unexpected,
         http: (request, signal) => this.#http.request(request, signal),
-        inSlot: (slot, work) => slots.inSlot(slot, work),
+        withSlot: (slot, work) => slots.withSlot(slot, work),
       }),
       slots,
       instance: { name: "", cluster: "c", shard: "" },
@@ -80,14 +80,18 @@ export class DeliveryUnderTest {
       },
       signal: this.#abort.signal,
     });
-    const engine = new Engine({ state: newCoreState({ shard: "", repositoryPolicy: anyRepository }), clock: this.clock, actor });
+    const engine = new Engine({
+      state: newCoreState({ shard: "", repositoryPolicy: allowAnyRepository }),
+      clock: this.clock,
+      actor,
+    });
     this.#engine = engine;
     const destinations = Object.entries(webhooks).map(([name, webhook]) => ({ name, order, webhook }));
     const metadata = { name: "d", namespace: "fleet-default", uid: "n" };
     const object = { apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata, spec: { destinations } };
     engine.feed({ kind: "loaded", documents: [] });
     engine.feed({ kind: "notification", change: { kind: "put", object } });
-    const record = project(failedGitRepo);
+    const record = projectObject(failedGitRepo);
     if (record !== null) engine.feed({ kind: "fleet", change: { kind: "put", record } });
     engine.feed({ kind: "synced" });
     await engine.idle();
@@ -117,7 +121,7 @@ export class DeliveryUnderTest {
     await this.#http.close();
   }
 
-  #take(note: Note): void {
+  #take(note: DeliveryNote): void {
     if (!("message" in note)) return;
     this.notes.push({ kind: note.kind, destination: note.rule.destination, reason: "reason" in note ? note.reason : "" });
   }

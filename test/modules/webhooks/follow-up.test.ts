@@ -1,19 +1,19 @@
 import { describe, expect, test } from "vitest";
-import { withPath } from "../../../src/core/message/webhook/webhook-follow-up.ts";
-import type { WrittenWebhook } from "../../../src/core/notification/schema/webhook-schema.ts";
+import { applyFollowUpPath } from "../../../src/core/message/webhook/webhook-follow-up.ts";
+import type { WebhookSpec } from "../../../src/core/notification/schema/webhook-schema.ts";
 import { HttpError } from "../../../src/http/http-error.ts";
 import { sampleRollout } from "../../support/samples/rollout.ts";
 import { json, ThreadUnderTest } from "./thread-under-test.ts";
 
 const edit = { method: "PATCH", path: "{{remembered.id}}" } as const;
 const reply = { when: "rollout.failure != null", path: "/replies", body: '{"to": "{{remembered.id}}"}' };
-const chat: WrittenWebhook = {
+const chat: WebhookSpec = {
   url: "https://chat.example.com/posts",
   auth: { bearer: { secretRef: { name: "chat", key: "token" } } },
   remember: { id: "answer.id" },
   followUp: { requests: [edit, reply] },
 };
-const issue: WrittenWebhook = { ...chat, followUp: { per: "failure", requests: [edit] } };
+const issue: WebhookSpec = { ...chat, followUp: { per: "failure", requests: [edit] } };
 const timedOut = () => new HttpError("TimedOut", { message: "timed out", mayHaveArrived: true });
 
 /** A thread with the id 1, about the commit a. */
@@ -24,7 +24,7 @@ async function begun(written = chat): Promise<ThreadUnderTest> {
 }
 
 describe("a compressed answer", () => {
-  const compressed = { status: 200, headers: {}, body: "", unreadable: "it is in Brotli" };
+  const compressed = { status: 200, headers: {}, body: "", unreadableReason: "it is in Brotli" };
 
   test("to a first request delivers the message once, and begins no thread", async () => {
     const it = new ThreadUnderTest(chat);
@@ -212,5 +212,5 @@ test.each([
   ["https://h", "@other", "https://h/@other"],
   ["https://h?a=1", ".other", "https://h/.other?a=1"],
 ])("%s with the path %s is %s", (url, path, whole) => {
-  expect(withPath(url, path)).toBe(whole);
+  expect(applyFollowUpPath(url, path)).toBe(whole);
 });

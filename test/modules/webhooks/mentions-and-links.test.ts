@@ -1,23 +1,23 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/commands/check.ts";
-import { render } from "../../../src/commands/render.ts";
-import { withWebhookId } from "../../../src/core/delivery/stream/webhook-id.ts";
-import { templateContext } from "../../../src/core/message/event-document.ts";
+import { checkCommand } from "../../../src/commands/check.ts";
+import { renderCommand } from "../../../src/commands/render.ts";
+import { assignWebhookId } from "../../../src/core/delivery/stream/webhook-id.ts";
+import { buildTemplateContext } from "../../../src/core/message/event-document.ts";
 import type { Message } from "../../../src/core/message/message.ts";
-import { sampleMessage } from "../../../src/core/message/sample-message.ts";
-import { webhookBody } from "../../../src/core/message/webhook/webhook-body.ts";
-import { withQuery } from "../../../src/core/message/webhook/webhook-url.ts";
-import { makeWebhookConfig } from "../../../src/core/notification/resolving/make-webhook-config.ts";
+import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
+import { renderWebhookBody } from "../../../src/core/message/webhook/webhook-body.ts";
+import { setQueryParams } from "../../../src/core/message/webhook/webhook-url.ts";
+import { buildWebhookConfig } from "../../../src/core/notification/resolving/build-webhook-config.ts";
 import { mergeWebhook } from "../../../src/core/notification/resolving/merge-webhook.ts";
 import { resolveRules } from "../../../src/core/notification/resolving/resolve.ts";
-import type { WrittenWebhook } from "../../../src/core/notification/schema/webhook-schema.ts";
+import type { WebhookSpec } from "../../../src/core/notification/schema/webhook-schema.ts";
 import { runCommand } from "../../repository/docs/run-command.ts";
 import { gitRepo, notification } from "../notifications/make-notification.ts";
 import { recipe } from "../../support/samples/recipe.ts";
 
-const webhookOf = (preset: string, fields: WrittenWebhook = {}) => ({ ...recipe(preset).webhook, ...fields });
-const bodyOf = (webhook: WrittenWebhook, message: Message) =>
-  webhookBody(makeWebhookConfig(webhook, ""), { message, stream: "" }).body;
+const webhookOf = (preset: string, fields: WebhookSpec = {}) => ({ ...recipe(preset).webhook, ...fields });
+const bodyOf = (webhook: WebhookSpec, message: Message) =>
+  renderWebhookBody(buildWebhookConfig(webhook, ""), { message, stream: "" }).body;
 const fileOf = (webhook: object) =>
   JSON.stringify({
     apiVersion: "signalman.dev/v1alpha1",
@@ -25,7 +25,7 @@ const fileOf = (webhook: object) =>
     metadata: { name: "chat" },
     spec: { destinations: [{ name: "chat", webhook }] },
   });
-const failed = sampleMessage("AppFailed");
+const failed = createSampleMessage("AppFailed");
 
 describe.each([
   ["slack", "S0123456789", "<!subteam^S0123456789>"],
@@ -36,15 +36,18 @@ describe.each([
   const webhook = webhookOf(preset, { mentionGroup });
 
   test("is mentioned for a failure, and not for a success, a warning or an edit", async () => {
-    expect(await runCommand(check, ["-"], fileOf(webhook))).toMatchObject({ exitCode: 0, stdout: "" });
+    expect(await runCommand(checkCommand, ["-"], fileOf(webhook))).toMatchObject({ exitCode: 0, stdout: "" });
     expect(bodyOf(webhook, failed)).toContain(mention);
-    const edited: Message = { ...failed, appNews: { ...failed.appNews!, harm: "edited" } };
-    for (const message of [edited, ...(["AppDeployed", "AppWarning", "AppRecovered"] as const).map((it) => sampleMessage(it))])
+    const edited: Message = { ...failed, appUpdate: { ...failed.appUpdate!, harm: "edited" } };
+    for (const message of [
+      edited,
+      ...(["AppDeployed", "AppWarning", "AppRecovered"] as const).map((it) => createSampleMessage(it)),
+    ])
       expect(bodyOf(webhook, message)).not.toContain(mentionGroup);
   });
 
   test("cannot be written by a pull request's title", () => {
-    const success = sampleMessage("AppDeployed");
+    const success = createSampleMessage("AppDeployed");
     const message = { ...success, pullRequests: success.pullRequests.map((it) => ({ ...it, title: `x${mention}` })) };
     const { text = "", content = "", allowed_mentions } = JSON.parse(bodyOf(webhook, message)) as Record<string, unknown>;
     expect(`${text as string}${content as string}`).not.toContain(mention);
@@ -64,7 +67,7 @@ test.each([
   ["discord", 123, "Put it in quotes"],
   ["teams", "oncall", "Preset teams cannot mention a group"],
 ])("the preset %s refuses the group %j, and gives the remedy", async (preset, mentionGroup, remedy) => {
-  const { exitCode, stdout } = await runCommand(check, ["-"], fileOf({ ...webhookOf(preset), mentionGroup }));
+  const { exitCode, stdout } = await runCommand(checkCommand, ["-"], fileOf({ ...webhookOf(preset), mentionGroup }));
   expect([exitCode, stdout]).toEqual([1, expect.stringContaining(remedy)]);
 });
 
@@ -74,7 +77,7 @@ test.each([
   ["renovate", "renovate"],
 ])("%s in mentions is valid, and means the author that the host calls %s", async (login, author) => {
   const webhook = webhookOf("slack", { mentions: { [login]: "U1" } });
-  expect(await runCommand(check, ["-"], fileOf(webhook))).toMatchObject({ exitCode: 0, stdout: "" });
+  expect(await runCommand(checkCommand, ["-"], fileOf(webhook))).toMatchObject({ exitCode: 0, stdout: "" });
   expect(bodyOf(webhook, { ...failed, pullRequests: failed.pullRequests.map((it) => ({ ...it, author })) })).toContain("<@U1>");
 });
 
@@ -85,8 +88,8 @@ describe("query", () => {
     ["?wait=false&thread_id=7", "?thread_id=7&wait=true"],
     ["?sig=a%2Fb+c", "?sig=a%2Fb+c&wait=true"],
   ])("Discord's address with %j gets %j", (own, sent) => {
-    const config = makeWebhookConfig(webhookOf("discord"), "");
-    expect(withQuery(`https://discord.example/hook${own}`, config)).toBe(`https://discord.example/hook${sent}`);
+    const config = buildWebhookConfig(webhookOf("discord"), "");
+    expect(setQueryParams(`https://discord.example/hook${own}`, config)).toBe(`https://discord.example/hook${sent}`);
   });
 
   test("an override that changes it inherits no URL from a Secret", () => {
@@ -104,7 +107,7 @@ describe("the link to the board", () => {
       ...others.map((it) => notification(JSON.stringify(it), { name: "other" })),
     ];
     return resolveRules(all, { boardUrl })
-      .rulesOf(gitRepo())
+      .getRules(gitRepo())
       .rules.find((it) => it.destination === "chat")!;
   };
   const history = { destinations: [{ name: "history", history: {} }] };
@@ -117,7 +120,7 @@ describe("the link to the board", () => {
   });
 
   test("gives a message a new id only if it can change the body", () => {
-    const idsOf = (webhook: object) => new Set([[], [history]].map((it) => withWebhookId(failed, "", ruleOf(webhook, it)).id));
+    const idsOf = (webhook: object) => new Set([[], [history]].map((it) => assignWebhookId(failed, "", ruleOf(webhook, it)).id));
     expect([idsOf(webhookOf("slack")).size, idsOf({ url: "https://receiver.example.com" }).size]).toEqual([2, 1]);
   });
 
@@ -125,13 +128,13 @@ describe("the link to the board", () => {
     ["AppDeployed", "?app=fleet-default%2Fshop&bundle=shop-web"],
     ["GitRepoFailed", "?app=fleet-default%2Fshop"],
   ] as const)("is a field of templates for %s", (event, query) => {
-    expect(templateContext({ ...sampleMessage(event), boardUrl }, "").boardUrl).toBe(boardUrl + query);
-    expect(templateContext(sampleMessage(event), "").boardUrl).toBe("");
+    expect(buildTemplateContext({ ...createSampleMessage(event), boardUrl }, "").boardUrl).toBe(boardUrl + query);
+    expect(buildTemplateContext(createSampleMessage(event), "").boardUrl).toBe("");
   });
 
   test("is in a warning too, and `render` shows it", async () => {
     const { stdout } = await runCommand(
-      render,
+      renderCommand,
       ["-", "--event=AppWarning", `--board-url=${boardUrl}`],
       fileOf(webhookOf("slack")),
     );

@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { alertKeyOf } from "../../../src/core/message/app-news.ts";
-import { briefOf } from "../../../src/core/message/chat/brief.ts";
+import { buildAlertKey } from "../../../src/core/message/app-update.ts";
+import { buildBrief } from "../../../src/core/message/chat/brief.ts";
 import type { Message } from "../../../src/core/message/message.ts";
-import { sampleMessage } from "../../../src/core/message/sample-message.ts";
-import { summary } from "../../../src/core/message/sentences/summary.ts";
-import { webhookBody } from "../../../src/core/message/webhook/webhook-body.ts";
-import { followUpBody } from "../../../src/core/message/webhook/webhook-follow-up.ts";
+import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
+import { formatMessageSummary } from "../../../src/core/message/sentences/summary.ts";
+import { renderWebhookBody } from "../../../src/core/message/webhook/webhook-body.ts";
+import { renderFollowUpBody } from "../../../src/core/message/webhook/webhook-follow-up.ts";
 import { presetNames } from "../../../src/core/notification/presets/presets.ts";
-import { makeWebhookConfig } from "../../../src/core/notification/resolving/make-webhook-config.ts";
+import { buildWebhookConfig } from "../../../src/core/notification/resolving/build-webhook-config.ts";
 import { appEvents } from "../../../src/core/event-schema/event-types.ts";
 import { recipe } from "../../support/samples/recipe.ts";
 import { lengthAt, receiverLimits } from "./receiver-limits.ts";
@@ -42,7 +42,7 @@ const messages = fc
     url: fc.oneof(name(100), name(2_000)).map((it) => `https://git.example.com/${it}`),
   })
   .map(({ event, installation, owner, target, app, count, version, error, title, authors, url }): Message => {
-    const sample = sampleMessage(event, { installation, target });
+    const sample = createSampleMessage(event, { installation, target });
     const { gitRepo, commit, rollout } = sample;
     const listed = Array.from({ length: Math.min(count, 200) }, (_, index) => ({
       name: index + app,
@@ -50,7 +50,7 @@ const messages = fc
       namespace: owner,
     }));
     const named = listed.slice(0, 3).map((it) => ({ ...it, version, before: `0${version}` }));
-    const alertKey = alertKeyOf({ gitRepoNamespace: owner, gitRepoName: owner, target }, owner);
+    const alertKey = buildAlertKey({ gitRepoNamespace: owner, gitRepoName: owner, target }, owner);
     const failure = rollout.failure && {
       ...rollout.failure,
       message: error,
@@ -62,7 +62,7 @@ const messages = fc
       boardUrl: url,
       gitRepo: { ...gitRepo, namespace: owner, name: owner },
       apps: { commit, listed: named, ...(count > 3 && { more: count - 3 }) },
-      appNews: { ...sample.appNews!, alertKey, listed, count },
+      appUpdate: { ...sample.appUpdate!, alertKey, listed, count },
       pullRequests: logins
         .slice(0, authors)
         .map((author) => ({ ...sample.pullRequests[0]!, title, url, author, mergedBy: author })),
@@ -71,12 +71,12 @@ const messages = fc
   });
 
 test.each(presetNames)("whatever the names, each request of %s fits its receiver", (preset) => {
-  const config = makeWebhookConfig({ ...recipe(preset).webhook, mentions, mentionGroup: "9".repeat(20) }, "");
+  const config = buildWebhookConfig({ ...recipe(preset).webhook, mentions, mentionGroup: "9".repeat(20) }, "");
   const remembered = { id: "1", ts: "1", channel: "C1", number: "1" };
   const fits = (message: Message) => {
-    const first = webhookBody(config, { message, stream: "" });
+    const first = renderWebhookBody(config, { message, stream: "" });
     const later = (config.followUp?.requests ?? []).map((request) =>
-      followUpBody(config, { request, message, stream: "", remembered }),
+      renderFollowUpBody(config, { request, message, stream: "", remembered }),
     );
     for (const [path, max] of Object.entries(receiverLimits[preset])) {
       expect(lengthAt(first.body, path), path).toBeGreaterThan(0);
@@ -88,17 +88,17 @@ test.each(presetNames)("whatever the names, each request of %s fits its receiver
 
 function failureOf(names: readonly string[]): Message {
   const listed = names.map((it) => ({ name: it, bundle: it, before: `1.0-${"x".repeat(60)}`, version: `1.1-${"y".repeat(60)}` }));
-  return sampleMessage("AppFailed", { target: "prod", apps: { commit: "", listed } });
+  return createSampleMessage("AppFailed", { target: "prod", apps: { commit: "", listed } });
 }
 
 test("the ends of long tags leave the first line before the verdict, the stage or the cause does", () => {
   const message = failureOf(["api", "worker", "gateway"]);
-  expect(briefOf(message).headline).toBe("❌ api 1.1…, worker 1.1… and gateway 1.1… failed in prod");
-  expect(summary(message)).toMatch(/gateway 1\.1… failed in prod: .*field is immutable /);
-  expect(briefOf(failureOf(["api"])).headline).toMatch(/^❌ api 1\.0-x+… → 1\.1-y+… failed in prod$/);
+  expect(buildBrief(message).headline).toBe("❌ api 1.1…, worker 1.1… and gateway 1.1… failed in prod");
+  expect(formatMessageSummary(message)).toMatch(/gateway 1\.1… failed in prod: .*field is immutable /);
+  expect(buildBrief(failureOf(["api"])).headline).toMatch(/^❌ api 1\.0-x+… → 1\.1-y+… failed in prod$/);
 });
 
 test("the longest names still leave room for the verdict", () => {
   const message = { ...failureOf(["a", "b", "c"].map((it) => it.repeat(63))), installation: "i".repeat(40) };
-  expect(briefOf(message).headline).toMatch(/^i{40}: ❌ a+…, b+… and c+… failed in prod$/);
+  expect(buildBrief(message).headline).toMatch(/^i{40}: ❌ a+…, b+… and c+… failed in prod$/);
 });

@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { check } from "../../../src/commands/check.ts";
-import { preset } from "../../../src/commands/preset.ts";
-import { renderTrial } from "../../../src/commands/render/render-trial.ts";
+import { checkCommand } from "../../../src/commands/check.ts";
+import { presetCommand } from "../../../src/commands/preset.ts";
+import { renderTestMessage } from "../../../src/commands/render/render-test-message.ts";
 import type { Message } from "../../../src/core/message/message.ts";
-import { sampleMessage } from "../../../src/core/message/sample-message.ts";
+import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
 import { type PresetName, presetNames, presets } from "../../../src/core/notification/presets/presets.ts";
 import { resolveRules } from "../../../src/core/notification/resolving/resolve.ts";
 import type { Rule, WebhookConfig } from "../../../src/core/notification/rule.ts";
@@ -19,9 +19,9 @@ import { copiedSpec, type RecipeSpec, recipeSpec } from "../../support/samples/r
 
 /** Each app event, in the forms that take a template's other branches. */
 const messages = appEvents.flatMap((event): Message[] => {
-  const sample = sampleMessage(event, { target: "prod" });
-  const { appNews, apps } = sample;
-  if (appNews === undefined || apps === undefined) return [sample];
+  const sample = createSampleMessage(event, { target: "prod" });
+  const { appUpdate, apps } = sample;
+  if (appUpdate === undefined || apps === undefined) return [sample];
   const title = '<!channel> *a* "b" & [c]';
   const pullRequests = sample.pullRequests.flatMap((it) =>
     ["ada", "grace", "", "linus"].map((author) => ({ ...it, title, author })),
@@ -30,15 +30,15 @@ const messages = appEvents.flatMap((event): Message[] => {
   return [
     sample,
     { ...withoutEnd, pullRequests: [] },
-    { ...sample, installation: "east", pullRequests, apps: { ...apps, more: 5 }, appNews: { ...appNews, count: 6 } },
-    { ...sample, appNews: { ...appNews, harm: "edited" } },
+    { ...sample, installation: "east", pullRequests, apps: { ...apps, more: 5 }, appUpdate: { ...appUpdate, count: 6 } },
+    { ...sample, appUpdate: { ...appUpdate, harm: "edited" } },
   ];
 });
 
 function ruleOf({ destinations: [destination], ...spec }: RecipeSpec): Rule {
   const webhook = { ...destination.webhook, mentions: { ada: "U1", grace: "U2" } };
   const written = notification(JSON.stringify({ ...spec, destinations: [{ ...destination, webhook }] }));
-  return resolveRules([written]).rulesOf(gitRepo()).rules[0]!;
+  return resolveRules([written]).getRules(gitRepo()).rules[0]!;
 }
 
 /** All requests for the messages, and the settings that decide when they are sent and what their answers mean. */
@@ -51,7 +51,7 @@ async function behaviourOf(spec: RecipeSpec) {
   };
   const sent = [];
   for (const message of messages) {
-    const { requests, failure } = await renderTrial({ rule, message, stream: "stream", unfit: "" }, options);
+    const { requests, failure } = await renderTestMessage({ rule, message, stream: "stream", skipReason: "" }, options);
     expect(failure).toBeNull();
     // A page's `links` are newer than the copied recipe. test/stories/apps/default-links.test.ts checks them.
     sent.push(requests.map((it) => ({ ...it, body: { ...(JSON.parse(it.body) as object), links: undefined } })));
@@ -87,8 +87,8 @@ test.each(["discord", "discord-one-message"])("%s names this program and its ver
 
 describe.each(presetNames)("the preset %s", (name) => {
   test("is printed as a Notification that needs no preset, and continues the recipe's streams", async () => {
-    const { stdout } = await runCommand(preset, [name]);
-    expect(await runCommand(check, ["-"], stdout)).toMatchObject({ exitCode: 0, stdout: "" });
+    const { stdout } = await runCommand(presetCommand, [name]);
+    expect(await runCommand(checkCommand, ["-"], stdout)).toMatchObject({ exitCode: 0, stdout: "" });
     const { metadata, spec } = parse(stdout) as { metadata: object; spec: RecipeSpec };
     expect(spec.destinations[0].webhook).not.toHaveProperty("preset");
     expect(await behaviourOf(spec)).toEqual(await behaviourOf(recipeSpec(name)));
@@ -110,7 +110,7 @@ describe.each(presetNames)("the preset %s", (name) => {
 
 test.each(["slak", "Slack"])("`check` names the presets for %s", async (typed) => {
   const text = readFileSync(join(root, "docs/recipes/slack.yaml"), "utf8").replace("preset: slack", `preset: ${typed}`);
-  const { exitCode, stdout } = await runCommand(check, ["-"], text);
+  const { exitCode, stdout } = await runCommand(checkCommand, ["-"], text);
   expect([exitCode, stdout]).toEqual([1, expect.stringContaining('Did you mean "slack"?')]);
   for (const name of presetNames) expect(stdout).toContain(name);
 });
@@ -118,12 +118,12 @@ test.each(["slak", "Slack"])("`check` names the presets for %s", async (typed) =
 test("`check` tries a body of the user's own with the preset's events", async () => {
   const body = `'[{{#if app.name}}{{#each pullRequests}}{{json title}}{{/each}}{{/if}}]'`;
   const text = `${readFileSync(join(root, "docs/recipes/slack.yaml"), "utf8")}        body: ${body}\n`;
-  expect((await runCommand(check, ["-"], text)).stdout).toContain("For AppDeployed with two pull requests");
+  expect((await runCommand(checkCommand, ["-"], text)).stdout).toContain("For AppDeployed with two pull requests");
 });
 
 test("`preset` lists the presets, also when one is misspelt", async () => {
-  expect((await runCommand(preset, [])).stdout.match(/^\S+/gm)).toEqual(presetNames);
-  expect(await runCommand(preset, ["PagerDuty"])).toMatchObject({ exitCode: 0 });
-  const { exitCode, stderr } = await runCommand(preset, ["pager-duty"]);
+  expect((await runCommand(presetCommand, [])).stdout.match(/^\S+/gm)).toEqual(presetNames);
+  expect(await runCommand(presetCommand, ["PagerDuty"])).toMatchObject({ exitCode: 0 });
+  const { exitCode, stderr } = await runCommand(presetCommand, ["pager-duty"]);
   expect([exitCode, stderr]).toEqual([2, expect.stringContaining("Did you mean pagerduty? Available: slack, slack-api,")]);
 });

@@ -3,14 +3,14 @@ import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { readRecording } from "../../../src/commands/replay/recording.ts";
 import { replayRecording } from "../../../src/commands/replay/replay-recording.ts";
-import type { Knowledge } from "../../../src/core/state/knowledge.ts";
+import type { CommitGraph } from "../../../src/core/state/commit-graph.ts";
 import type { Send } from "../../../src/core/delivery/stream/effect.ts";
-import type { Outcome } from "../../../src/core/delivery/stream/outcome.ts";
-import { makeWebhookConfig } from "../../../src/core/notification/resolving/make-webhook-config.ts";
+import type { SendOutcome } from "../../../src/core/delivery/stream/outcome.ts";
+import { buildWebhookConfig } from "../../../src/core/notification/resolving/build-webhook-config.ts";
 import type { Rule } from "../../../src/core/notification/rule.ts";
 import type { Rollout, RolloutPhase } from "../../../src/core/verdict/rollout.ts";
 import type { DestinationIo } from "../../../src/destinations/destination.ts";
-import { webhook } from "../../../src/destinations/webhook.ts";
+import { webhookDestination } from "../../../src/destinations/webhook.ts";
 import { recipe } from "../../support/samples/recipe.ts";
 import { sampleRollout, sampleRule } from "../../support/samples/rollout.ts";
 import { streamPlayer } from "../../support/samples/stream-player.ts";
@@ -19,7 +19,7 @@ import { attemptWith, never } from "./webhook-under-test.ts";
 
 type Name = keyof typeof statusApis;
 const unaskable = () => "unknownEver" as const;
-const noHistory: Knowledge = {
+const noHistory: CommitGraph = {
   relation: (base, head) => (base === head ? "same" : "unknownEver"),
   landings: unaskable,
   pullRequest: unaskable,
@@ -30,7 +30,7 @@ const noHistory: Knowledge = {
 class RecipeUnderTest {
   readonly player = streamPlayer("webhook", noHistory);
   readonly host: StatusHost;
-  readonly outcomes: Outcome[] = [];
+  readonly outcomes: SendOutcome[] = [];
   readonly secrets: Record<string, string> = { ...credentials };
   /** While set, requests take effect, but their answers are lost. */
   losesAnswers = false;
@@ -38,7 +38,7 @@ class RecipeUnderTest {
 
   constructor(name: Name, [repo, repository]: readonly [string, string], rule: Partial<Rule> = {}) {
     const { events, webhook: written } = recipe(name);
-    const config = makeWebhookConfig(written, "fleet-default");
+    const config = buildWebhookConfig(written, "fleet-default");
     this.player.rule(sampleRule("webhook", { events: new Set(events), unchanged: "skip", config, ...rule }));
     this.host = new StatusHost(statusApis[name], repository);
     this.#repo = repo;
@@ -61,9 +61,9 @@ class RecipeUnderTest {
         if (this.losesAnswers) throw new Error("the connection broke");
         return response;
       };
-      const secret: DestinationIo["secret"] = async ({ key }) => this.secrets[key] ?? "";
+      const readSecret: DestinationIo["readSecret"] = async ({ key }) => this.secrets[key] ?? "";
       const attempt = { ...attemptWith(rule.config.type === "webhook" ? rule.config : {}, message), stream, pendingCommits };
-      const outcome = await webhook.apply(attempt, { http, secret, now: this.player.now } as DestinationIo, never);
+      const outcome = await webhookDestination.apply(attempt, { http, readSecret, now: this.player.now } as DestinationIo, never);
       this.outcomes.push(outcome);
       await this.perform(this.player.answer(stream, outcome));
     }

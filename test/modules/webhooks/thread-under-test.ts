@@ -1,11 +1,11 @@
 import type { Send } from "../../../src/core/delivery/stream/effect.ts";
-import type { Outcome } from "../../../src/core/delivery/stream/outcome.ts";
-import { makeWebhookConfig } from "../../../src/core/notification/resolving/make-webhook-config.ts";
+import type { SendOutcome } from "../../../src/core/delivery/stream/outcome.ts";
+import { buildWebhookConfig } from "../../../src/core/notification/resolving/build-webhook-config.ts";
 import type { Rule } from "../../../src/core/notification/rule.ts";
-import type { WrittenWebhook } from "../../../src/core/notification/schema/webhook-schema.ts";
+import type { WebhookSpec } from "../../../src/core/notification/schema/webhook-schema.ts";
 import type { RolloutPhase } from "../../../src/core/verdict/rollout.ts";
 import type { DestinationIo } from "../../../src/destinations/destination.ts";
-import { webhook } from "../../../src/destinations/webhook.ts";
+import { webhookDestination } from "../../../src/destinations/webhook.ts";
 import type { HttpRequest, HttpResponse } from "../../../src/http/request.ts";
 import { sampleRollout, sampleRule } from "../../support/samples/rollout.ts";
 import { streamPlayer } from "../../support/samples/stream-player.ts";
@@ -17,17 +17,17 @@ export const json = (status: number, body: object = {}): HttpResponse => ({ stat
 export class ThreadUnderTest {
   readonly player = streamPlayer("webhook");
   readonly requests: HttpRequest[] = [];
-  readonly outcomes: Outcome[] = [];
+  readonly outcomes: SendOutcome[] = [];
   /** Other answers, for the next requests. */
   readonly answers: (HttpResponse | Error)[] = [];
 
-  constructor(written: WrittenWebhook, rule: Partial<Rule> = {}) {
+  constructor(written: WebhookSpec, rule: Partial<Rule> = {}) {
     this.configure(written, rule);
   }
 
-  configure(written: WrittenWebhook, rule: Partial<Rule> = {}): void {
+  configure(written: WebhookSpec, rule: Partial<Rule> = {}): void {
     const events = new Set(["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoDegraded"] as const);
-    this.player.rule(sampleRule("webhook", { events, config: makeWebhookConfig(written, "fleet-default"), ...rule }));
+    this.player.rule(sampleRule("webhook", { events, config: buildWebhookConfig(written, "fleet-default"), ...rule }));
   }
 
   /** Shows the stream a rollout, a minute after the last. Returns the requests that this causes, like "PATCH /posts/1". */
@@ -45,15 +45,19 @@ export class ThreadUnderTest {
   }
 
   /** Sends without telling the core the outcome. */
-  async apply({ rule: { config }, message, thread }: Send): Promise<Outcome> {
+  async apply({ rule: { config }, message, thread }: Send): Promise<SendOutcome> {
     const http: DestinationIo["http"] = async (request) => {
       const id = this.requests.push(request);
       const answer = this.answers.shift() ?? json(200, { id });
       if (answer instanceof Error) throw answer;
       return answer;
     };
-    const io = { http, now: this.player.now, secret: async () => "hunter2-hunter2" } as unknown as DestinationIo;
-    const outcome = await webhook.apply({ ...attemptWith(config.type === "webhook" ? config : {}, message), thread }, io, never);
+    const io = { http, now: this.player.now, readSecret: async () => "hunter2-hunter2" } as unknown as DestinationIo;
+    const outcome = await webhookDestination.apply(
+      { ...attemptWith(config.type === "webhook" ? config : {}, message), thread },
+      io,
+      never,
+    );
     this.outcomes.push(outcome);
     return outcome;
   }

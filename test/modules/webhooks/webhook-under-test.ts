@@ -1,10 +1,10 @@
 import { expect } from "vitest";
-import { sampleMessage } from "../../../src/core/message/sample-message.ts";
+import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
 import type { SecretReference, WebhookConfig } from "../../../src/core/notification/rule.ts";
 import type { Attempt, DestinationIo } from "../../../src/destinations/destination.ts";
 import type { HttpRequest, HttpResponse } from "../../../src/http/request.ts";
 import { SecretMissingError } from "../../../src/secrets/secret-missing-error.ts";
-import { webhook } from "../../../src/destinations/webhook.ts";
+import { webhookDestination } from "../../../src/destinations/webhook.ts";
 import { sampleRule } from "../../support/samples/rollout.ts";
 import { sampleWebhook } from "../../support/samples/webhook.ts";
 import { hostThrough } from "../github/host-of.ts";
@@ -20,7 +20,10 @@ const config: WebhookConfig = {
   headers: { "X-Env": "prod" },
 };
 /** One attempt to deliver a message to a webhook with these overrides. */
-export function attemptWith(changes: Partial<WebhookConfig>, message = sampleMessage("GitRepoReady")): Attempt<WebhookConfig> {
+export function attemptWith(
+  changes: Partial<WebhookConfig>,
+  message = createSampleMessage("GitRepoReady"),
+): Attempt<WebhookConfig> {
   const changed = { ...config, ...changes };
   const instance = { name: "", cluster: "uid", shard: "" };
   return {
@@ -41,25 +44,25 @@ export interface Ports {
 }
 
 /** Sends a message to a receiver with a scripted response. Returns the outcome and the request. */
-export async function send(changes: Partial<WebhookConfig>, ports: Ports = {}, message = sampleMessage("GitRepoReady")) {
+export async function send(changes: Partial<WebhookConfig>, ports: Ports = {}, message = createSampleMessage("GitRepoReady")) {
   const sent: HttpRequest[] = [];
   const unexpected = () => expect.unreachable("a webhook does not use this");
   const io: DestinationIo = {
     host: hostThrough(unexpected),
-    inSlot: unexpected,
-    rows: unexpected,
+    withSlot: unexpected,
+    getRows: unexpected,
     now: () => ports.atMs ?? now,
     http: (request) => {
       sent.push(request);
       const answer = ports.answer ?? { status: 204, headers: {}, body: "" };
       return answer instanceof Error ? Promise.reject(answer) : Promise.resolve(answer);
     },
-    secret: (reference) => {
+    readSecret: (reference) => {
       const value = ports.secrets?.[reference.key] ?? new SecretMissingError(reference);
       return value instanceof Error ? Promise.reject(value) : Promise.resolve(value);
     },
   };
-  return { outcome: await webhook.apply(attemptWith(changes, message), io, never), sent };
+  return { outcome: await webhookDestination.apply(attemptWith(changes, message), io, never), sent };
 }
 
 export async function outcomeOf(changes: Partial<WebhookConfig>, ports: Ports = {}) {

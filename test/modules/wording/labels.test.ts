@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
-import { type VerdictKind, verdictWords } from "../../../src/core/message/sentences/verdict-words.ts";
+import { type VerdictKind, verdictTexts } from "../../../src/core/message/sentences/verdict-labels.ts";
 import { commentLines } from "./comments.ts";
 import { messageLines } from "./messages.ts";
 import { ownStatusLines } from "./own-statuses.ts";
@@ -9,15 +9,15 @@ const before = allTexts();
 
 /** All texts while the table has another label for this verdict. */
 function textsWith(kind: VerdictKind, label: string): string {
-  const words: { label: string } = verdictWords[kind];
+  const words: { label: string } = verdictTexts[kind];
   const usual = words.label;
   onTestFinished(() => void (words.label = usual));
   words.label = label;
   return allTexts();
 }
 
-test.each(Object.keys(verdictWords) as VerdictKind[])("another label for %s changes only that label", (kind) => {
-  const { label } = verdictWords[kind];
+test.each(Object.keys(verdictTexts) as VerdictKind[])("another label for %s changes only that label", (kind) => {
+  const { label } = verdictTexts[kind];
   // A stand-in of the same length moves no cut.
   const other = "Q".padEnd(label.length, "z");
   const back = textsWith(kind, other).replaceAll(other, label).replaceAll(other.toLowerCase(), label.toLowerCase());

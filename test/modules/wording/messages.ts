@@ -1,16 +1,20 @@
 import { eventTypes } from "../../../src/core/event-schema/event-types.ts";
 import type { CommitResult, Message } from "../../../src/core/message/message.ts";
-import { type SampleChanges, sampleMessage } from "../../../src/core/message/sample-message.ts";
-import { summary } from "../../../src/core/message/sentences/summary.ts";
-import { appsOf, statementOf, verdictIn } from "../../../src/core/message/sentences/verdict.ts";
-import { resultDescription, statusDescription } from "../../../src/core/message/status/status-description.ts";
+import { type SampleOverrides, createSampleMessage } from "../../../src/core/message/sample-message.ts";
+import { formatMessageSummary } from "../../../src/core/message/sentences/summary.ts";
+import {
+  getMessageApps,
+  formatMessageStatement,
+  getMessageVerdict,
+} from "../../../src/core/message/sentences/message-verdict.ts";
+import { buildResultStatus, buildCommitStatus } from "../../../src/core/message/status/status-description.ts";
 import { type ReasonCode, reasonCodes } from "../../../src/core/verdict/reasons/reason-codes.ts";
-import { overdueSentence } from "../../../src/core/verdict/reasons/reason-sentence.ts";
+import { formatOverdueSentence } from "../../../src/core/verdict/reasons/reason-sentence.ts";
 import type { Failure, Reason } from "../../../src/core/verdict/rollout.ts";
-import { verdictWords } from "../../../src/core/message/sentences/verdict-words.ts";
+import { verdictTexts } from "../../../src/core/message/sentences/verdict-labels.ts";
 
-const failure = sampleMessage("GitRepoFailed").rollout.failure!;
-const appNews = sampleMessage("AppFailed").appNews!;
+const failure = createSampleMessage("GitRepoFailed").rollout.failure!;
+const appNews = createSampleMessage("AppFailed").appUpdate!;
 const failing = (changes: Partial<Failure>, applied = true) => ({
   rollout: { applied, failure: { ...failure, ...changes } as Failure },
 });
@@ -19,13 +23,13 @@ const gitRepos = { total: 3, ready: 1, failed: 1, failedNames: ["pay"], waitingN
 const noClusters = { total: 0, ready: 0, updating: 0 };
 
 /** Each is tried on every event. */
-const variants: readonly SampleChanges[] = [
+const variants: readonly SampleOverrides[] = [
   {},
   { target: "" },
   { endsFailure: true },
   { endsRollout: "gitRepo" },
   { endsRollout: "target" },
-  { isTrial: true, pullRequestsPending: true, sharedWith: "#3" },
+  { isTest: true, pullRequestsPending: true, sharedWith: "#3" },
   { rollout: { changed: false } },
   { rollout: { gitRepos } },
   { rollout: { clusters: noClusters } },
@@ -45,11 +49,11 @@ const variants: readonly SampleChanges[] = [
   failing(standing),
   failing({ ...standing, beganLater: true }),
   failing({ ...standing, holdsChangeBack: true }),
-  { appNews: { ...appNews, removal: "unmanaged" } },
-  { appNews: { ...appNews, removal: "unreported" }, endsFailure: true },
-  { appNews: { ...appNews, isStillEdited: true, isLater: true } },
-  { appNews: { ...appNews, podFault: "crash" } },
-  { appNews: { ...appNews, harm: "blocked", listed: appNews.listed.map((it) => ({ ...it, bundle: "" })) } },
+  { appUpdate: { ...appNews, removal: "unmanaged" } },
+  { appUpdate: { ...appNews, removal: "unreported" }, endsFailure: true },
+  { appUpdate: { ...appNews, isStillEdited: true, isLater: true } },
+  { appUpdate: { ...appNews, podFault: "crash" } },
+  { appUpdate: { ...appNews, harm: "blocked", listed: appNews.listed.map((it) => ({ ...it, bundle: "" })) } },
 ];
 
 // A record, so that the type checker asks for each new result.
@@ -74,20 +78,20 @@ const commitResults: Readonly<Record<CommitResult["result"], Partial<CommitResul
 
 const hasStatus = /^GitRepo(?:Deploying|Waiting|Ready|Failed|Degraded|RolledBack|Removed)$/;
 
-function statusLine({ state, description }: ReturnType<typeof statusDescription>): string {
+function statusLine({ state, description }: ReturnType<typeof buildCommitStatus>): string {
   return `status  ${state}: ${description}`;
 }
 
 function linesOf(message: Message): readonly string[] {
-  const verdict = verdictIn(message);
+  const verdict = getMessageVerdict(message);
   return [
-    `summary ${summary(message)}`,
+    `summary ${formatMessageSummary(message)}`,
     ...(verdict
       ? [
-          `chat    ${verdictWords[verdict.kind].icon} ${statementOf(message, { ...verdict, ...appsOf(message) })}${verdict.rest ?? ""}`,
+          `chat    ${verdictTexts[verdict.kind].icon} ${formatMessageStatement(message, { ...verdict, ...getMessageApps(message) })}${verdict.rest ?? ""}`,
         ]
       : []),
-    ...(hasStatus.test(message.event) ? [statusLine(statusDescription(message))] : []),
+    ...(hasStatus.test(message.event) ? [statusLine(buildCommitStatus(message))] : []),
   ];
 }
 
@@ -95,20 +99,22 @@ function reasonLines(code: ReasonCode): readonly string[] {
   const plain: Reason = { code, bundle: "shop-web", cluster: "c7", message: "", sinceMs: 0 };
   const silent = code === "Offline" ? [0, standing.standingSinceMs].map((checkinMs) => ({ ...plain, checkinMs })) : [];
   return [plain, { ...plain, message: "its error" }, ...silent].flatMap((reason) => [
-    statusLine(statusDescription(sampleMessage("GitRepoWaiting", { rollout: { waitingFor: [reason] } }))),
-    `overdue ${overdueSentence(reason)}`,
+    statusLine(buildCommitStatus(createSampleMessage("GitRepoWaiting", { rollout: { waitingFor: [reason] } }))),
+    `overdue ${formatOverdueSentence(reason)}`,
   ]);
 }
 
 /** Summaries, the first lines of the chat, and the statuses of a whole GitRepo. Each text stands once. */
 export function messageLines(): readonly string[] {
   const ofEvents = eventTypes.flatMap((event) =>
-    variants.flatMap((it) => linesOf(sampleMessage(event, { target: "prod", ...it }))),
+    variants.flatMap((it) => linesOf(createSampleMessage(event, { target: "prod", ...it }))),
   );
   const ofResults = Object.entries(commitResults).flatMap(([result, more]) =>
     (["GitRepoReady", "GitRepoFailed", "GitRepoRemoved"] as const).flatMap((event) =>
       [{}, more].map((it) =>
-        statusLine(resultDescription({ commit: "", result: result as CommitResult["result"], ...it }, sampleMessage(event))),
+        statusLine(
+          buildResultStatus({ commit: "", result: result as CommitResult["result"], ...it }, createSampleMessage(event)),
+        ),
       ),
     ),
   );

@@ -1,24 +1,24 @@
-import { sampleMessage } from "../../../src/core/message/sample-message.ts";
-import { ownStatusOf } from "../../../src/core/message/status/own-status.ts";
+import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
+import { buildEntryStatus } from "../../../src/core/message/status/own-status.ts";
 import type { EntryState } from "../../../src/core/pull-requests/entry-state.ts";
 import type { Entry } from "../../../src/core/pull-requests/entry.ts";
 
-const { commit, apps } = sampleMessage("GitRepoReady");
+const { commit, apps } = createSampleMessage("GitRepoReady");
 
-const states: readonly (Pick<EntryState, "word"> & Partial<EntryState>)[] = [
-  { word: "open" },
-  { word: "deployed" },
-  { word: "deployed", changedSince: "#9", sharedWith: ["#3"] },
-  { word: "changed", by: ["#2"] },
-  { word: "changed", by: ["#2"], hasFailed: true },
-  { word: "failed" },
-  { word: "heldUp" },
-  { word: "heldUp", by: ["#2"] },
-  { word: "heldUp", by: ["#2"], jobError: "invalid fleet.yaml" },
-  { word: "heldUp", jobError: "503 Service Unavailable" },
-  { word: "reverted", by: ["#2"] },
-  { word: "unconfirmed" },
-  { word: "rolledBack" },
+const states: readonly (Pick<EntryState, "status"> & Partial<EntryState>)[] = [
+  { status: "open" },
+  { status: "deployed" },
+  { status: "deployed", changedSince: "#9", sharedWith: ["#3"] },
+  { status: "changed", by: ["#2"] },
+  { status: "changed", by: ["#2"], hasFailed: true },
+  { status: "failed" },
+  { status: "heldUp" },
+  { status: "heldUp", by: ["#2"] },
+  { status: "heldUp", by: ["#2"], jobError: "invalid fleet.yaml" },
+  { status: "heldUp", jobError: "503 Service Unavailable" },
+  { status: "reverted", by: ["#2"] },
+  { status: "unconfirmed" },
+  { status: "rolledBack" },
 ];
 
 /** The statuses of `scope: apps`, for a change whose apps are not known, are known, and are in a stage. */
@@ -26,8 +26,8 @@ export function ownStatusLines(): readonly string[] {
   const lines = states.flatMap((state) =>
     [undefined, apps, { ...apps!, on: { stages: ["prod"], clusters: [] } }].flatMap((named) => {
       const entry = { commit, state: { commit, ms: 0, ready: 3, total: 3, ...state }, details: { apps: named } } as Entry;
-      const { rollout: verdict } = sampleMessage(state.word === "open" ? "GitRepoWaiting" : "GitRepoFailed");
-      return [true, false].map((isCurrent) => ownStatusOf(entry, { verdict, isCurrent }));
+      const { rollout: verdict } = createSampleMessage(state.status === "open" ? "GitRepoWaiting" : "GitRepoFailed");
+      return [true, false].map((isCurrent) => buildEntryStatus(entry, { verdict, isCurrent }));
     }),
   );
   return [...new Set(lines.map(({ state, description }) => `${state}: ${description}`))];

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { troubles } from "../../../src/core/app/troubles.ts";
-import { harms } from "../../../src/core/event-schema/app-data.ts";
+import { problemKinds } from "../../../src/core/app/problem-kinds.ts";
+import { failureSeverities } from "../../../src/core/event-schema/app-data.ts";
 import { appRulesPath } from "../deploy/alert-rules.ts";
 import { type Series, testRules } from "./promtool.ts";
 
@@ -28,10 +28,10 @@ test.each([
 });
 
 test("the alerts that are critical are the troubles that page", async () => {
-  const failing = harms.map((harm) => ({ series: `signalman_app_failing{harm="${harm}"}`, values: "1x20" }));
+  const failing = failureSeverities.map((harm) => ({ series: `signalman_app_failing{harm="${harm}"}`, values: "1x20" }));
   const paging = [
-    ...harms.filter((it) => troubles[it].pages).map((it) => `{harm="${it}"}`),
-    ...(troubles.silent.pages ? ["{}"] : []),
+    ...failureSeverities.filter((it) => problemKinds[it].pages).map((it) => `{harm="${it}"}`),
+    ...(problemKinds.silent.pages ? ["{}"] : []),
   ];
   const expr = 'group by (harm) (ALERTS{severity="critical"})';
   const expected = { expr, eval_time: "15m", exp_samples: paging.map((labels) => ({ labels, value: 1 })) };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { boardLink } from "../../../src/core/message/links/board-link.ts";
+import { buildBoardLink } from "../../../src/core/message/links/board-link.ts";
 import { refusal, render } from "../deploy/chart/render.ts";
 import { guideBlock, guideCommands, loadedGroups, ruleSelectors } from "../../e2e/servers/monitoring/rancher.ts";
 import { testRules } from "./promtool.ts";
@@ -60,7 +60,7 @@ test.each([
   ["env.SIGNALMAN_BOARD_URL", "https://example.com", { gitrepo: "helmop/db", bundle: "db", harm: "edited" }],
 ])("with %s=%s, the alert of %j has the link that a chat gets", async (value, boardUrl, own) => {
   const labels = { ...own, app: "pay", gitrepo_namespace: "team" };
-  const link = boardLink({ boardUrl }, { gitRepo: `team/${own.gitrepo}`, bundle: (own as { bundle?: string }).bundle });
+  const link = buildBoardLink({ boardUrl }, { gitRepo: `team/${own.gitrepo}`, bundle: (own as { bundle?: string }).bundle });
   const [alertname, severity, summary] = {
     down: ["FleetAppFailing", "critical", "pay is failing."],
     blocked: ["FleetAppFailing", "critical", "Fleet cannot apply commits for pay."],

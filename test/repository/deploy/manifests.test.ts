@@ -2,7 +2,7 @@ import { readFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { secretName } from "../../../src/commands/setup/app-secret.ts";
+import { appSecretName } from "../../../src/commands/setup/app-secret.ts";
 import { resources } from "../../../src/kubernetes/resources.ts";
 import { readManifests } from "../../e2e/servers/control-plane/apply.ts";
 import type { Manifest } from "../../e2e/servers/control-plane/apply.ts";
@@ -103,7 +103,7 @@ describe("deploy/", () => {
 
   test("an installation with only webhooks starts without a Secret", async () => {
     const { container } = await deployment();
-    expect(container.envFrom).toEqual([{ secretRef: { name: secretName, optional: true } }]);
+    expect(container.envFrom).toEqual([{ secretRef: { name: appSecretName, optional: true } }]);
   });
 
   test("it listens on all addresses, because a cluster may have only IPv6", async () => {

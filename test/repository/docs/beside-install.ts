@@ -2,7 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, parseAllDocuments } from "yaml";
 import { type Recording, readRecording } from "../../../src/commands/replay/recording.ts";
-import { recordedCommit } from "../../../src/commands/replay/recorded-commits.ts";
+import { recordedCommitSchema } from "../../../src/commands/replay/recorded-commits.ts";
 import { type ReplayedRequest, replayRecording } from "../../../src/commands/replay/replay-recording.ts";
 import { apiVersion } from "../../../src/core/notification/schema/schema.ts";
 import { relabelled } from "../../stories/replay/relabelled.ts";
@@ -41,7 +41,7 @@ export interface Played {
 export async function playBesideInstall(example: string, story: keyof typeof stories): Promise<Played> {
   const path = join(root, `test/recordings/${stories[story]}.jsonl.gz`);
   const recording = fitted(slowed(await readRecording(path)), example);
-  const commits = recording.meta.git.map((it, index) => recordedCommit.parse({ ...it, pullRequest: index + 1 }));
+  const commits = recording.meta.git.map((it, index) => recordedCommitSchema.parse({ ...it, pullRequest: index + 1 }));
   const objects = [installed(), ...parseAllDocuments(example).map((it) => it.toJS() as { metadata: object })];
   const notifications = objects.map((it, index) => {
     const creationTimestamp = new Date(Date.UTC(2026, 0, index + 1)).toISOString();

@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { hostKindNames } from "../../../src/core/destination/kinds.ts";
-import { hostSchema } from "../../../src/core/destination/host-schema.ts";
+import { createHostSchema } from "../../../src/core/destination/host-schema.ts";
 import { secretSchema } from "../../../src/core/fields/secret-schema.ts";
 import { destinations } from "../../../src/hosts/index.ts";
 import { hosts, hostNames } from "../../../src/core/destination/hosts.ts";
 import { root } from "./markdown.ts";
-import { hostConfig } from "../../../src/core/destination/written-host.ts";
+import { buildHostConfig } from "../../../src/core/destination/host-spec.ts";
 
 /** `check-run.ts` is `checkRun`. */
 const named = (file: string) => file.replace(/\.ts$/, "").replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
@@ -23,7 +23,9 @@ const performed = folders.flatMap((it) => exportsOf(it, (text) => /^export const
 test("every type in src/core/destination/kinds/ is in the list, and has a schema", () => {
   expect(written.toSorted()).toEqual([...hostKindNames].toSorted());
   const offered = hostNames.flatMap((host) =>
-    Object.keys(hosts[host].kinds).map((it) => hostConfig({ [host]: hostSchema(host, secretSchema).parse({ [it]: {} }) }).type),
+    Object.keys(hosts[host].kinds).map(
+      (it) => buildHostConfig({ [host]: createHostSchema(host, secretSchema).parse({ [it]: {} }) }).type,
+    ),
   );
   expect(new Set(offered)).toEqual(new Set(hostKindNames));
 });

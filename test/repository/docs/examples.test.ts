@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
-import { check } from "../../../src/commands/check.ts";
-import { templateContext } from "../../../src/core/message/event-document.ts";
-import { sampleMessage } from "../../../src/core/message/sample-message.ts";
+import { checkCommand } from "../../../src/commands/check.ts";
+import { buildTemplateContext } from "../../../src/core/message/event-document.ts";
+import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
 import { eventTypes } from "../../../src/core/event-schema/event-types.ts";
 import { parseNotification } from "../../../src/core/notification/schema/parse-notification.ts";
 import { apiVersion } from "../../../src/core/notification/schema/schema.ts";
-import type { WrittenDestination } from "../../../src/core/notification/schema/written-destination.ts";
+import type { DestinationSpec } from "../../../src/core/notification/schema/destination-spec.ts";
 import { escapings } from "../../../src/core/template/escaping.ts";
 import { renderTemplate } from "../../../src/core/template/evaluate.ts";
 import { compileTemplate } from "../../../src/core/template/parse-template.ts";
@@ -26,7 +26,7 @@ test("there are examples of both kinds", () => {
 });
 
 test.each(notifications)("$place: what the example shows passes `check`", async ({ text, file }) => {
-  const ran = await runCommand(check, ["-"], text);
+  const ran = await runCommand(checkCommand, ["-"], text);
   // The story shows on purpose that a stage with another address gets no token.
   const stdout =
     file === "test/repository/docs/story.md" ? expect.stringMatching(/^.*targets\[1\].*\[AuthNotInherited\]\n$/) : "";
@@ -36,7 +36,7 @@ test.each(notifications)("$place: what the example shows passes `check`", async 
 
 test("an example that does not pass `check` would be found", async () => {
   const text = (notifications[0]?.text ?? "").replace("destinations", "destinatons");
-  expect((await runCommand(check, ["-"], text)).exitCode).toBe(1);
+  expect((await runCommand(checkCommand, ["-"], text)).exitCode).toBe(1);
 });
 
 test.each(yaml)("$place: the YAML can be read", ({ text }) => {
@@ -54,13 +54,12 @@ test.each(inLanguage("jsonl").map(placed))("$place: each line is JSON", ({ text 
 test.each(notifications)("$place: every template renders for every event", ({ text }) => {
   for (const raw of parseAllDocuments(text).map((it) => it.toJS() as unknown)) {
     const parsed = parseNotification(raw);
-    const destinations: readonly WrittenDestination[] =
-      parsed.kind === "valid" ? (parsed.notification.spec.destinations ?? []) : [];
+    const destinations: readonly DestinationSpec[] = parsed.kind === "valid" ? (parsed.notification.spec.destinations ?? []) : [];
     for (const { webhook } of destinations) {
       if (webhook?.body === undefined) continue;
       const escaping = escapings[webhook.contentType ?? "application/json"];
       for (const event of eventTypes) {
-        const context = templateContext(sampleMessage(event), "stream");
+        const context = buildTemplateContext(createSampleMessage(event), "stream");
         expect(renderTemplate(compileTemplate(webhook.body), { context, escaping })).not.toBe("");
       }
     }

@@ -3,21 +3,21 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { coreRooms } from "../../../lint/room-order.ts";
 import { parse } from "yaml";
-import { secretName } from "../../../src/commands/setup/app-secret.ts";
+import { appSecretName } from "../../../src/commands/setup/app-secret.ts";
 import { limits } from "../../../src/core/limits.ts";
 import { seenCommitsMax } from "../../../src/core/delivery/stream/journal.ts";
 import { queuedMessagesMax, queuedBytesMax } from "../../../src/core/delivery/stream/queue.ts";
 import { deliveryBytesMax } from "../../../src/core/delivery/stream/delivery.ts";
-import { retryMaxMs } from "../../../src/core/delivery/stream/front.ts";
+import { retryMaxMs } from "../../../src/core/delivery/stream/queue-head.ts";
 import { unknownHostInFlightMax, breakerFailures } from "../../../src/core/delivery/stream/endpoint.ts";
-import { shutdownMs } from "../../../src/engine/engine.ts";
+import { shutdownTimeoutMs } from "../../../src/engine/engine.ts";
 import { orphanKeptMs } from "../../../src/core/reports/commits/orphan.ts";
 import { savesInFlightMax } from "../../../src/core/delivery/storage/storage.ts";
 import { templateStepsMax, templateOutputMax } from "../../../src/core/template/evaluate-limits.ts";
 import { leaseDurationMs } from "../../../src/kubernetes/lease.ts";
 import { webhookTimeoutMinMs, webhookTimeoutMaxMs } from "../../../src/core/notification/schema/webhook-schema.ts";
-import { gitHubQuestionGapMs } from "../../../src/hosts/github/paced-fetch.ts";
-import { gitHubWritesNeedHourly } from "../../../src/hosts/github/rate-limits.ts";
+import { gitHubQueryGapMs } from "../../../src/hosts/github/throttled-fetch.ts";
+import { gitHubWriteReserveHourly } from "../../../src/hosts/github/rate-limits.ts";
 import { timingDefaults, webhookTimeoutDefaultMs } from "../../../src/core/notification/resolving/defaults.ts";
 import { defaultEvents } from "../../../src/core/notification/schema/destination-events.ts";
 import { hostEvents } from "../../../src/core/destination/event-types.ts";
@@ -155,11 +155,11 @@ describe("bounds are those of the code", () => {
     ["docs/reference/guarantees-in-detail.md", `after ${limits.commitUnknownForNowMs / 60_000} min`],
     ["docs/reference/runtime.md", `at most ${deliveryBytesMax / 1_024} KiB`],
     ["docs/reference/runtime.md", `renewed for ${seconds(leaseDurationMs)}`],
-    ["docs/reference/runtime.md", `abandoned within ${seconds(shutdownMs)}`],
-    ["docs/reference/runtime.md", `limited to ${1_000 / gitHubQuestionGapMs} per second`],
+    ["docs/reference/runtime.md", `abandoned within ${seconds(shutdownTimeoutMs)}`],
+    ["docs/reference/runtime.md", `limited to ${1_000 / gitHubQueryGapMs} per second`],
     [
       "docs/reference/runtime.md",
-      `${amount(gitHubWritesNeedHourly)} requests per hour for writes, or half of the rate limit if that is below ${amount(2 * gitHubWritesNeedHourly)}`,
+      `${amount(gitHubWriteReserveHourly)} requests per hour for writes, or half of the rate limit if that is below ${amount(2 * gitHubWriteReserveHourly)}`,
     ],
     ["docs/reference/configuration.md", `for ${orphanKeptMs / 3_600_000} h`],
     ["docs/reference/configuration.md", `at most every ${seconds(limits.pendingUpdateMs)}`],
@@ -193,8 +193,8 @@ test("webhooks.md documents every helper", () => {
 
 test("the Secret that setup creates, and that git-hosts.md creates by hand, is the one that the Deployment reads", () => {
   const blocks = documents.get("docs/reference/git-hosts.md")?.blocks ?? [];
-  expect(blocks.flatMap(({ text }) => /create secret generic (\S+)/.exec(text)?.[1] ?? [])).toEqual([secretName]);
-  expect(readFileSync(join(root, "deploy/signalman.yaml"), "utf8")).toContain(`name: ${secretName}`);
+  expect(blocks.flatMap(({ text }) => /create secret generic (\S+)/.exec(text)?.[1] ?? [])).toEqual([appSecretName]);
+  expect(readFileSync(join(root, "deploy/signalman.yaml"), "utf8")).toContain(`name: ${appSecretName}`);
 });
 
 test("the index has every subcommand", () => {

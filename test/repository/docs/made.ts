@@ -1,11 +1,11 @@
 import type { Entry } from "../../../src/core/pull-requests/entry.ts";
 import type { EntryState } from "../../../src/core/pull-requests/entry-state.ts";
-import { ownStatusOf } from "../../../src/core/message/status/own-status.ts";
-import { cloudEvent } from "../../../src/core/message/webhook/cloud-event.ts";
-import { commentBody } from "../../../src/core/message/comment/comment.ts";
-import { commentMarker } from "../../../src/core/message/comment/comment-marker.ts";
-import { sampleMessage } from "../../../src/core/message/sample-message.ts";
-import { replay } from "../../../src/commands/replay.ts";
+import { buildEntryStatus } from "../../../src/core/message/status/own-status.ts";
+import { serializeCloudEvent } from "../../../src/core/message/webhook/cloud-event.ts";
+import { formatCommentBody } from "../../../src/core/message/comment/comment.ts";
+import { buildCommentMarker } from "../../../src/core/message/comment/comment-marker.ts";
+import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
+import { replayCommand } from "../../../src/commands/replay.ts";
 import type { ReplayedRequest } from "../../../src/commands/replay/replay-recording.ts";
 import { metricDefinitions, type MetricDefinition } from "../../../src/telemetry/metric-definitions.ts";
 import { shownJson as pretty } from "../../../scripts/generate/shown-json.ts";
@@ -60,50 +60,50 @@ function statuses(): string {
   const [commit, running] = ["4f2a91c".padEnd(40, "0"), "1d0c3e2".padEnd(40, "0")];
   const of = (
     event: "GitRepoDeploying" | "GitRepoReady" | "GitRepoFailed",
-    state: Pick<EntryState, "word"> & Partial<EntryState>,
+    state: Pick<EntryState, "status"> & Partial<EntryState>,
   ) => {
     const entry: Entry = {
       number: 12,
       commit,
-      cameWith: commit,
+      introducedBy: commit,
       version: 1,
       hashes: "",
       content: "whole",
-      place: "inside",
+      location: "inside",
       bundles: ["shop-web"],
       details: { apps: { commit, listed: [{ name: "web", bundle: "shop-web", version: "2.4.1" }] } },
       state: { commit, ms: 0, ready: 40, total: 40, ...state },
     };
-    return ownStatusOf(entry, { verdict: sampleMessage(event).rollout, isCurrent: true });
+    return buildEntryStatus(entry, { verdict: createSampleMessage(event).rollout, isCurrent: true });
   };
   const states = [
-    of("GitRepoDeploying", { word: "open" }),
-    of("GitRepoReady", { word: "deployed" }),
-    of("GitRepoFailed", { word: "failed" }),
-    of("GitRepoReady", { word: "reverted", by: ["#14"] }),
-    of("GitRepoReady", { word: "rolledBack", commit: running }),
+    of("GitRepoDeploying", { status: "open" }),
+    of("GitRepoReady", { status: "deployed" }),
+    of("GitRepoFailed", { status: "failed" }),
+    of("GitRepoReady", { status: "reverted", by: ["#14"] }),
+    of("GitRepoReady", { status: "rolledBack", commit: running }),
   ];
   return states.map(({ state, description }) => `${state.padEnd(8)} ${description}`).join("\n");
 }
 
 function comment(): string {
-  const marker = commentMarker({
+  const marker = buildCommentMarker({
     instance: { name: "", cluster: "0b9c8f1e-8d0c-4d2a-9b1e-2f6f3c1a7d55", shard: "" },
     notification: { kind: "Notification", namespace: "fleet-default", name: "deployments" },
     destination: "pr",
   });
-  return commentBody({ marker, rows: [stageRow("dev"), failedRow("prod")] });
+  return formatCommentBody({ marker, rows: [stageRow("dev"), failedRow("prod")] });
 }
 
 function cloudEventShown(): string {
-  const event = JSON.parse(cloudEvent(sampleMessage("GitRepoReady"), stream)) as { data: unknown };
+  const event = JSON.parse(serializeCloudEvent(createSampleMessage("GitRepoReady"), stream)) as { data: unknown };
   return pretty({ ...event, data: { "…": "the event" } });
 }
 
 /** The failure of a recording, as `replay` prints it, without the request's headers. */
 async function replayed(): Promise<string> {
   const args = ["test/recordings/0.16.1-04-job-fails-then-fix.jsonl.gz", "--notification", "deploy/example-notification.yaml"];
-  const { stdout } = await runCommand(replay, args);
+  const { stdout } = await runCommand(replayCommand, args);
   const lines = stdout
     .trim()
     .split("\n")

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { render } from "../../../src/commands/render.ts";
+import { renderCommand } from "../../../src/commands/render.ts";
 import { readDocuments, root } from "./markdown.ts";
 import { runCommand } from "./run-command.ts";
 
@@ -11,7 +11,7 @@ const blocks = readDocuments().find((it) => it.file === "docs/guide/own-webhook.
 const files = blocks.flatMap((it) => (it.info === "yaml" ? it.text : [])).join("\n---\n");
 
 async function renderRequests(event: string, text = files) {
-  const { stdout, exitCode } = await runCommand(render, ["-", "--event", event, "--output", "json"], text);
+  const { stdout, exitCode } = await runCommand(renderCommand, ["-", "--event", event, "--output", "json"], text);
   expect(exitCode).toBe(0);
   const requests = stdout
     .trimEnd()

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { followUpBody } from "../../../src/core/message/webhook/webhook-follow-up.ts";
+import { renderFollowUpBody } from "../../../src/core/message/webhook/webhook-follow-up.ts";
 import type { Message } from "../../../src/core/message/message.ts";
-import { sampleMessage } from "../../../src/core/message/sample-message.ts";
-import { webhookBody } from "../../../src/core/message/webhook/webhook-body.ts";
-import { makeWebhookConfig } from "../../../src/core/notification/resolving/make-webhook-config.ts";
-import type { Damage, Origin } from "../../../src/core/verdict/failures/failure-states.ts";
+import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
+import { renderWebhookBody } from "../../../src/core/message/webhook/webhook-body.ts";
+import { buildWebhookConfig } from "../../../src/core/notification/resolving/build-webhook-config.ts";
+import type { DriftState, FailureOrigin } from "../../../src/core/verdict/failures/failure-states.ts";
 import { recipe } from "../../support/samples/recipe.ts";
 import { json, ThreadUnderTest } from "../../modules/webhooks/thread-under-test.ts";
 
@@ -17,16 +17,16 @@ function byAuthors(message: Message): Message {
   return { ...message, pullRequests: message.pullRequests.flatMap((it) => authors.map((author) => ({ ...it, author }))) };
 }
 
-const failed = (fields: Origin & Damage = {}) =>
-  byAuthors(sampleMessage("GitRepoFailed", { rollout: { failure: { ...failure, ...fields } } }));
+const failed = (fields: FailureOrigin & DriftState = {}) =>
+  byAuthors(createSampleMessage("GitRepoFailed", { rollout: { failure: { ...failure, ...fields } } }));
 
 /** The requests that notify people: the first post, and a living message's reply. Each as compact JSON. */
 function posts(name: string, message: Message): readonly string[] {
-  const config = makeWebhookConfig({ ...recipe(name).webhook, mentions }, "fleet-default");
+  const config = buildWebhookConfig({ ...recipe(name).webhook, mentions }, "fleet-default");
   const replies = config.followUp?.requests.slice(1) ?? [];
   const bodies = [
-    webhookBody(config, { message, stream: "" }),
-    ...replies.map((request) => followUpBody(config, { request, message, stream: "", remembered })),
+    renderWebhookBody(config, { message, stream: "" }),
+    ...replies.map((request) => renderFollowUpBody(config, { request, message, stream: "", remembered })),
   ];
   return bodies.map(({ body }) => JSON.stringify(JSON.parse(body)));
 }
@@ -46,7 +46,7 @@ describe.each([
   });
 
   test("it says the app, both versions, the stage, the cause, and the pull request with its author", () => {
-    for (const post of posts(name, sampleMessage("GitRepoFailed", { target: "prod" }))) {
+    for (const post of posts(name, createSampleMessage("GitRepoFailed", { target: "prod" }))) {
       expect(post).toMatch(/❌ web 2.4.0 → 2.4.1 failed in prod.*field is immutable.*Raise the memory limit.*by ada/);
       expect(post).toContain("https://github.com/acme/shop/pull/12");
     }
@@ -59,7 +59,7 @@ describe.each([
 
   test("a success, an older failure and a change by hand mention nobody", () => {
     const messages = [
-      byAuthors(sampleMessage("GitRepoReady")),
+      byAuthors(createSampleMessage("GitRepoReady")),
       failed({ standingSinceMs: 1 }),
       failed({ isOnlyModified: true, isDrift: true }),
     ];
@@ -82,7 +82,7 @@ test.each([
     "\n\\<!channel\\> @\u200Ball \\](x) \\*a\\* & b by ada · [open](<https://git.example.com/a%29%20@all>)",
   ],
 ])("in %s, a title stays text", (name, field, shown) => {
-  const sample = sampleMessage("GitRepoReady");
+  const sample = createSampleMessage("GitRepoReady");
   const typed = { title: "<!channel> @all ](x) *a* &\nb", url: "https://git.example.com/a) @all" };
   const [post = ""] = posts(name, { ...sample, pullRequests: sample.pullRequests.map((it) => ({ ...it, ...typed })) });
   expect((JSON.parse(post) as Record<string, string>)[field]).toContain(shown);
@@ -117,7 +117,7 @@ test.each([301, 307])("after %i from an issue that was transferred, the next fai
 });
 
 test.each(["/close now", " \n/close", "\u200B/close"])("md begins no quick action of GitLab with %j", (firstLine) => {
-  const config = makeWebhookConfig({ format: "template", contentType: "text/plain", body: "{{md commitMessage}}" }, "");
-  const message = { ...sampleMessage("GitRepoReady"), commitText: { author: "", firstLine } };
-  expect(webhookBody(config, { message, stream: "" }).body).toMatch(/^\u200B\/close/);
+  const config = buildWebhookConfig({ format: "template", contentType: "text/plain", body: "{{md commitMessage}}" }, "");
+  const message = { ...createSampleMessage("GitRepoReady"), commitText: { author: "", firstLine } };
+  expect(renderWebhookBody(config, { message, stream: "" }).body).toMatch(/^\u200B\/close/);
 });

@@ -14,9 +14,9 @@ import type {
 } from "discord-api-types/v10";
 import type { CreateIssueCommentOption, CreateIssueOption, EditIssueOption, Issue } from "gitea-js";
 import { expect, test } from "vitest";
-import { render } from "../../../src/commands/render.ts";
+import { renderCommand } from "../../../src/commands/render.ts";
 
-import { withPreset } from "../../../src/core/notification/schema/with-preset.ts";
+import { applyPreset } from "../../../src/core/notification/schema/apply-preset.ts";
 import { recipe } from "../../support/samples/recipe.ts";
 import { root } from "./markdown.ts";
 import { runCommand } from "./run-command.ts";
@@ -24,7 +24,13 @@ import { runCommand } from "./run-command.ts";
 // Each expected body has the type that the receiver's maker publishes, so `npm run lint` holds the recipes to those types.
 
 async function requestsOf(name: string, event: string): Promise<readonly unknown[]> {
-  const { stdout } = await runCommand(render, [join(root, `docs/recipes/${name}.yaml`), "--event", event, "--output", "json"]);
+  const { stdout } = await runCommand(renderCommand, [
+    join(root, `docs/recipes/${name}.yaml`),
+    "--event",
+    event,
+    "--output",
+    "json",
+  ]);
   const lines = stdout.trim().split("\n");
   const requests = lines.map((it) => (JSON.parse(it) as { request: { method: string; url: string; body: string } }).request);
   return requests.map(({ method, url, body }) => [`${method} ${url}`, JSON.parse(body) as unknown]);
@@ -55,7 +61,7 @@ test("Slack: a post, an edit, and for a failure a reply in the channel", async (
     ["POST https://slack.com/api/chat.postMessage", reply],
   ]);
   expect(await requestsOf("slack-one-message", "AppDeployed")).toHaveLength(2);
-  expect(withPreset(recipe("slack-one-message").webhook).remember).toEqual(
+  expect(applyPreset(recipe("slack-one-message").webhook).remember).toEqual(
     fieldsOf(["channel", "ts"] satisfies (keyof ChatPostMessageResponse)[]),
   );
 });
@@ -72,7 +78,7 @@ test("Discord: a post, an edit, and for a failure another post", async () => {
     ["POST ***?wait=true", body],
   ]);
   expect(await requestsOf("discord-one-message", "AppDeployed")).toHaveLength(2);
-  expect(withPreset(recipe("discord-one-message").webhook).remember).toEqual(fieldsOf(["id"] satisfies (keyof APIMessage)[]));
+  expect(applyPreset(recipe("discord-one-message").webhook).remember).toEqual(fieldsOf(["id"] satisfies (keyof APIMessage)[]));
 });
 
 // @mattermost/types cannot be installed beside TypeScript 7.
@@ -95,7 +101,7 @@ type Opening = CreateIssueOption & BodyOf<paths[Issues]["post"]>;
 type Change = EditIssueOption & BodyOf<paths[`${Issues}/{issue_number}`]["patch"]>;
 type Comment = CreateIssueCommentOption & BodyOf<paths[`${Issues}/{issue_number}/comments`]["post"]>;
 
-/** Before a recovery, `render` opens the issue with a failure of its own. */
+/** Before a recovery, `renderCommand` opens the issue with a failure of its own. */
 const trial = { title: "❌ web 2.4.0 → 2.4.1 failed", body: expect.stringContaining("This is only a test.") as string };
 
 test.each([
@@ -108,7 +114,7 @@ test.each([
     [`PATCH ${issues}/remembered-number`, { state } satisfies Change],
     [`POST ${issues}/remembered-number/comments`, { body } satisfies Comment],
   ]);
-  expect(withPreset(recipe("issue").webhook).remember).toEqual(fieldsOf(["number"] satisfies (keyof Issue)[]));
+  expect(applyPreset(recipe("issue").webhook).remember).toEqual(fieldsOf(["number"] satisfies (keyof Issue)[]));
 });
 
 test("the issue says what changed", async () => {

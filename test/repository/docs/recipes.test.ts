@@ -1,8 +1,8 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { check } from "../../../src/commands/check.ts";
-import { render } from "../../../src/commands/render.ts";
+import { checkCommand } from "../../../src/commands/check.ts";
+import { renderCommand } from "../../../src/commands/render.ts";
 import { eventTypes } from "../../../src/core/event-schema/event-types.ts";
 import { root } from "./markdown.ts";
 import { runCommand } from "./run-command.ts";
@@ -14,7 +14,14 @@ interface Rendered {
 }
 
 async function rendered(file: string, event: string, ...flags: string[]): Promise<readonly Rendered[]> {
-  const { stdout, exitCode } = await runCommand(render, [join(root, file), "--event", event, "--output", "json", ...flags]);
+  const { stdout, exitCode } = await runCommand(renderCommand, [
+    join(root, file),
+    "--event",
+    event,
+    "--output",
+    "json",
+    ...flags,
+  ]);
   expect(exitCode).toBe(0);
   return stdout.split("\n").flatMap((line) => (line === "" ? [] : [JSON.parse(line) as Rendered]));
 }
@@ -32,7 +39,7 @@ test("the table of recipes names exactly those that are there", () => {
 });
 
 test.each(recipes)("%s passes `check`", async (file) => {
-  expect(await runCommand(check, [join(root, file)])).toMatchObject({ exitCode: 0, stdout: "" });
+  expect(await runCommand(checkCommand, [join(root, file)])).toMatchObject({ exitCode: 0, stdout: "" });
 });
 
 test.each(recipes)("%s sends valid JSON for every event", async (file) => {

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { changeStateNames } from "../../../src/core/history/questions/state-names.ts";
-import { type VerdictWords, verdictWords } from "../../../src/core/message/sentences/verdict-words.ts";
+import { changeStateNames } from "../../../src/core/history/queries/state-names.ts";
+import { type VerdictText, verdictTexts } from "../../../src/core/message/sentences/verdict-labels.ts";
 import { unconfirmedReasons } from "../../../src/core/pull-requests/unconfirmed.ts";
 import { root } from "./markdown.ts";
 
@@ -11,7 +11,7 @@ const rows = [...page.matchAll(/^\| ((?:[^|\n]+ \| ){7}[^|\n]+) \|$/gm)].slice(1
   const [state = "", , comment = "", , chat = "", displayed = "", json = ""] = cells.split(" | ");
   return { state, comment, chat, displayed, json: json.replaceAll("`", "") };
 });
-const words = Object.values<VerdictWords>(verdictWords);
+const words = Object.values<VerdictText>(verdictTexts);
 
 test("the page has every state that `status` displays, with its value in JSON", () => {
   const inTable = rows.map(({ json, displayed }) => [json, displayed]);

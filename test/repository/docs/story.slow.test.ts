@@ -7,7 +7,7 @@ import { RecordedHistory } from "../../../simulator/world/git-recorded-history.t
 import { createGitHubWorld } from "../../../simulator/world/github.ts";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../../simulator/world/kubernetes-objects.ts";
-import { project } from "../../../src/core/fleet/project.ts";
+import { projectObject } from "../../../src/core/fleet/project.ts";
 import type { HttpRequest } from "../../../src/http/request.ts";
 import { PlayedFleet, repoOf } from "../../e2e/played-fleet.ts";
 import { FaultyNetwork, type KnownAnswers } from "../../stories/failing-requests/faulty-network.ts";
@@ -34,11 +34,11 @@ beforeAll(async () => {
     { gitHubApiUrl: api.url, appId: app.id, privateKey },
     {
       http: async (request) => (received.push(request), { status: 204, headers: {}, body: "" }),
-      secret: async ({ name }) => `${name}-token`,
+      readSecret: async ({ name }) => `${name}-token`,
     },
   );
   objects.subscribe(({ type, object }) => {
-    const record = project(object);
+    const record = projectObject(object);
     if (record === null) return;
     const removal = { kind: "remove", recordKind: record.kind, uid: record.uid } as const;
     reporting.feed({ kind: "fleet", change: type === "DELETED" ? removal : { kind: "put", record } });

@@ -1,7 +1,7 @@
 import { withoutLandings } from "../../support/samples/landings.ts";
-import { consider } from "../../../src/core/reports/commits/consider.ts";
+import { reconcileStream } from "../../../src/core/reports/commits/reconcile-stream.ts";
 import type { DeliveryEffect } from "../../../src/core/delivery/stream/effect.ts";
-import type { Knowledge } from "../../../src/core/state/knowledge.ts";
+import type { CommitGraph } from "../../../src/core/state/commit-graph.ts";
 import { newDeliveryState } from "../../../src/core/delivery/stream/state.ts";
 import { step } from "../../support/samples/step-delivery.ts";
 import type { DeliveryInput } from "../../../src/core/delivery/step.ts";
@@ -11,7 +11,7 @@ import type { RolloutPhase } from "../../../src/core/verdict/rollout.ts";
 import { sampleRollout, sampleRule } from "../../support/samples/rollout.ts";
 
 /** Each commit is a letter, and descends from the letters before it. */
-const alphabetic: Knowledge = {
+const alphabetic: CommitGraph = {
   relation: (base, head) => (base === head ? "same" : base < head ? "ahead" : "behind"),
   ...withoutLandings,
 };
@@ -36,9 +36,9 @@ export function streamMemory(): string[][] {
   const feed = (input: DeliveryInput | null): void => step(state, input, now).forEach(perform);
   const rows = story.map(([commit, phase, what]) => {
     now += 60_000;
-    consider(
+    reconcileStream(
       state,
-      { rule: sampleRule("commitStatus"), rollout: sampleRollout(commit, phase), memory: "", knowledge: alphabetic },
+      { rule: sampleRule("commitStatus"), rollout: sampleRollout(commit, phase), memory: "", graph: alphabetic },
       now,
     );
     feed(null);
@@ -50,7 +50,7 @@ export function streamMemory(): string[][] {
 }
 
 function remembered({ acknowledged, possible, journal }: StreamState): string[] {
-  const turns = journal.turns.map(({ commit, outcome, shows }) => `${commit} ${outcome}, ${shows || "nothing"}`);
+  const turns = journal.commits.map(({ commit, outcome, shows }) => `${commit} ${outcome}, ${shows || "nothing"}`);
   return [acknowledged === null ? "" : positionText(acknowledged), possible.map(positionText).join(", "), turns.join(" · ")];
 }
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { readAddress } from "../../../src/commands/board/address.ts";
-import { viewAt } from "../../../src/commands/board/view-at.ts";
+import { parseBoardAddress } from "../../../src/commands/board/address.ts";
+import { buildViewForAddress } from "../../../src/commands/board/build-view.ts";
 import { presetNames } from "../../../src/core/notification/presets/presets.ts";
-import { appsOf } from "../../../src/core/history/questions/apps.ts";
-import { nothingPresent } from "../../../src/core/history/questions/present.ts";
+import { buildGitRepoApps } from "../../../src/core/history/queries/apps.ts";
+import { emptyLiveStatus } from "../../../src/core/history/queries/live-status.ts";
 import { bundles, type EstateOptions } from "../bundles/estate.ts";
 import { deploysMs } from "./agreement-story.ts";
 import { apps, plain, shipped, startOnCall } from "./on-call.ts";
@@ -30,8 +30,8 @@ async function start(options: Partial<EstateOptions> = {}, presets: readonly str
     statusLink: (sha: string) => `${boardUrl}?app=fleet-default/house&commit=${sha}`,
     /** The start of a link's page, line by line. */
     leadAt(link: string) {
-      const known = { apps: appsOf(it.stage.histories.all), present: nothingPresent, now: it.now() };
-      const view = viewAt(readAddress(new URL(link).searchParams), known);
+      const known = { apps: buildGitRepoApps(it.stage.histories.all), present: emptyLiveStatus, now: it.now() };
+      const view = buildViewForAddress(parseBoardAddress(new URL(link).searchParams), known);
       if (!("lead" in view)) return [JSON.stringify(view)];
       return view.lead.groups.flatMap(({ apps: listed, count, cause }) => [
         ...listed.map(({ name, before, version, state, stages, isUnchanged }) =>
@@ -118,7 +118,10 @@ test("a change that Fleet could not read stays a failure of its app, and of no o
   const typo = await it.merge("Typo", { "apps/wiki/fleet.yaml": "a: [\n" }, deploysMs);
   await it.merge("Mend the typo", { "apps/wiki/fleet.yaml": "a: []\n" }, deploysMs);
   const failuresOf = (app: string) => {
-    const view = viewAt({ app }, { apps: appsOf(it.stage.histories.all), present: nothingPresent, now: it.now() });
+    const view = buildViewForAddress(
+      { app },
+      { apps: buildGitRepoApps(it.stage.histories.all), present: emptyLiveStatus, now: it.now() },
+    );
     const staging = view.kind === "app" ? view.stages[0] : undefined;
     return { count: staging?.figures.failures, failed: staging?.rollouts.filter(({ outcome }) => outcome === "failed") };
   };

@@ -1,9 +1,9 @@
 import { type FleetTree, outcomesOf, releaseOn } from "../../../simulator/world/fleet-content.ts";
 import { bundleName, inPaths } from "../../../simulator/world/fleet-model.ts";
 import type { LiveContent } from "../../../simulator/world/live-contents.ts";
-import { viewAt } from "../../../src/commands/board/view-at.ts";
-import { appsOf } from "../../../src/core/history/questions/apps.ts";
-import { nothingPresent } from "../../../src/core/history/questions/present.ts";
+import { buildViewForAddress } from "../../../src/commands/board/build-view.ts";
+import { buildGitRepoApps } from "../../../src/core/history/queries/apps.ts";
+import { emptyLiveStatus } from "../../../src/core/history/queries/live-status.ts";
 import type { Estate, EstateGitRepo } from "../bundles/estate.ts";
 import type { OnCall } from "./on-call.ts";
 import type { LoggedEvent, Outputs, Place, Reported, Trouble, TrueApp } from "./agreement-data.ts";
@@ -14,7 +14,10 @@ const width = 200;
 /** Collects what the law of agreement reads. The default events are those of `logsApps`. */
 export async function gather(estate: Estate, events: readonly object[] = loggedIn(estate)): Promise<Outputs> {
   const places = estate.gitRepos.flatMap((it) => placesOf(it, estate));
-  const board = viewAt({}, { apps: appsOf(estate.stage.histories.all), present: nothingPresent, now: estate.now() });
+  const board = buildViewForAddress(
+    {},
+    { apps: buildGitRepoApps(estate.stage.histories.all), present: emptyLiveStatus, now: estate.now() },
+  );
   const outputs = {
     truths: places.flatMap((it) => truthsIn(it, estate)),
     reported: (await Promise.all(places.map((it) => reportedIn(it, estate)))).flat(),

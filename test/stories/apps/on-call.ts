@@ -1,5 +1,5 @@
 import type { HttpRequest, HttpResponse } from "../../../src/http/request.ts";
-import { failingAppsIn } from "../../../src/core/reconcile/failing-apps.ts";
+import { getFailingApps } from "../../../src/core/reconcile/failing-apps.ts";
 import { SlackWorld } from "../../../simulator/world/slack.ts";
 import { bundles, type EstateOptions, startEstate } from "../bundles/estate.ts";
 import { copiedSpec, type RecipeSpec, recipeSpec } from "../../support/samples/recipe.ts";
@@ -136,7 +136,7 @@ export async function startOnCall(
     deleteWorkload: (app: string, cluster: string) => stage.fleet.deleteWorkload(placeOf(app, cluster)),
     /** The series of the gauge, as "prod pay down". */
     gauge: () =>
-      failingAppsIn(stage.state)
+      getFailingApps(stage.state)
         .apps.map((it) => `${it.stage} ${it.name} ${it.harm}`)
         .sort(),
     pass: (ms = failsMs) => stage.pass(ms),

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { tablesOf } from "../../../src/commands/board/columns.ts";
+import { groupIntoTables } from "../../../src/commands/board/columns.ts";
 import { bundles, withoutBundle } from "../bundles/estate.ts";
 import { app, failsMs } from "../bundles/pod-estate.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
@@ -148,7 +148,7 @@ describe("facts", () => {
       gitRepos,
     });
     const { board, statusText } = await gather(it);
-    const table = tablesOf(board).find(({ apps }) => apps.some((one) => one.name === "gateway"));
+    const table = groupIntoTables(board).find(({ apps }) => apps.some((one) => one.name === "gateway"));
     expect(table?.columns.map((one) => one.title).sort()).toEqual(["c1, c2", "local"]);
     expect(statusText).toMatch(/\bledger +c1 /);
   });

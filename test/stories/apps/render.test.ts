@@ -1,18 +1,18 @@
 import { describe, expect, test } from "vitest";
 import { stringify } from "yaml";
 import type { BundleOutcome } from "../../../simulator/world/fleet-content.ts";
-import { render } from "../../../src/commands/render.ts";
-import { sampleMessage } from "../../../src/core/message/sample-message.ts";
+import { renderCommand } from "../../../src/commands/render.ts";
+import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
 import { runCommand } from "../../repository/docs/run-command.ts";
 import { readmeInstall } from "../../support/samples/readme-install.ts";
 import { bundles, type Estate, startEstate } from "../bundles/estate.ts";
 import { deploysMs } from "./agreement-story.ts";
 
-// The engine runs the rollout that the sample describes, with the recommended install. `render` must print the same texts.
+// The engine runs the rollout that the sample describes, with the recommended install. `renderCommand` must print the same texts.
 
 const { name, spec } = readmeInstall();
 const installed = stringify({ apiVersion: "signalman.dev/v1alpha1", kind: "ClusterNotification", metadata: { name }, spec });
-const { commit, rolledBackTo, pullRequests } = sampleMessage("GitRepoRolledBack");
+const { commit, rolledBackTo, pullRequests } = createSampleMessage("GitRepoRolledBack");
 
 /** The statuses of the merge commit, of the pull request's head and of the commit before, and the comment without commit ids. */
 interface Texts {
@@ -27,7 +27,7 @@ function visibleLines(comment: string): readonly string[] {
 
 async function renderTexts(event: string, stage: string): Promise<Texts> {
   const flags = ["--event", event, "--output", "json", ...(stage === "" ? [] : ["--stage", stage])];
-  const { stdout } = await runCommand(render, ["-", ...flags], installed);
+  const { stdout } = await runCommand(renderCommand, ["-", ...flags], installed);
   const requests = stdout
     .split("\n")
     .flatMap((it) => (it === "" ? [] : (JSON.parse(it).request as { url: string; body: string })));
@@ -86,7 +86,7 @@ describe.each([
 
   test("for GitRepoFailed", async () => {
     await using estate = await startShop(stage);
-    const { message } = sampleMessage("GitRepoFailed").rollout.failure!;
+    const { message } = createSampleMessage("GitRepoFailed").rollout.failure!;
     const merged = await mergeUpgrade(estate, { kind: "applyFails", message }, deploysMs);
     expect(await renderTexts("GitRepoFailed", stage)).toEqual(await readTexts(estate, merged));
   });

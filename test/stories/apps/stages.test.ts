@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { failedApps } from "../../../src/core/app/health.ts";
+import { listFailedApps } from "../../../src/core/app/health.ts";
 import { timingDefaults } from "../../../src/core/notification/resolving/defaults.ts";
-import { judge } from "../../../src/core/verdict/judge.ts";
+import { evaluateRollout } from "../../../src/core/verdict/evaluate.ts";
 import { bundles } from "../bundles/estate.ts";
 import { columnsOf } from "../../support/samples/ask-history.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
@@ -83,11 +83,11 @@ test("an app's health tells an edit from a missing resource and from Pods that a
   await it.pass();
   const { inventory, memories } = it.stage.state;
   const { uid } = inventory.gitRepo("fleet-default", "house")!;
-  const { rollout } = judge(
+  const { rollout } = evaluateRollout(
     { view: inventory.view(uid)!, memory: memories.get(uid)!, timing: timingDefaults, modified: "failure" },
     it.now(),
   );
-  expect(failedApps(rollout).map(({ name, harm }) => `${name} ${harm}`)).toEqual([
+  expect(listFailedApps(rollout).map(({ name, harm }) => `${name} ${harm}`)).toEqual([
     "house-apps-cart edited",
     "house-apps-pay down",
     "house-apps-wiki down",

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
-import { type VerdictKind, verdictWords } from "../../../src/core/message/sentences/verdict-words.ts";
+import { type VerdictKind, verdictTexts } from "../../../src/core/message/sentences/verdict-labels.ts";
 import { bundles } from "../bundles/estate.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
 
@@ -47,7 +47,7 @@ async function rewordStatuses(it: Story, { keepsNumber }: { keepsNumber: boolean
 
 /** Changes how comments are worded from now on. */
 function replaceIcon(kind: VerdictKind, icon: string): void {
-  const words: { icon: string } = verdictWords[kind];
+  const words: { icon: string } = verdictTexts[kind];
   const usual = words.icon;
   onTestFinished(() => void (words.icon = usual));
   words.icon = icon;

@@ -2,12 +2,12 @@ import { Session } from "node:inspector/promises";
 
 /** Each kind of work, as the function that does it once for a GitRepo. */
 const functions = {
-  judged: "verdict/judge.ts judgeTargets",
-  named: "app/name.ts namesOf",
-  stagesFound: "state/staging.ts Staging",
+  judged: "verdict/evaluate.ts evaluateTargets",
+  named: "app/name.ts computeAppNames",
+  stagesFound: "state/stage-resolver.ts StageResolver",
   streamsSerialised: "storage/stored-stream.ts storeStream",
   listsCompressed: "storage/stored-bundles.ts compress",
-  bundleReports: "changes/report-bundles.ts bundlesReportOf",
+  bundleReports: "changes/bundles-report.ts buildBundlesReport",
 } as const;
 
 export type Work = Record<keyof typeof functions, number>;

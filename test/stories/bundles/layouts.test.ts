@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { viewAt } from "../../../src/commands/board/view-at.ts";
-import type { Answer } from "../../../src/commands/terminal/view.ts";
-import { appsOf } from "../../../src/core/history/questions/apps.ts";
-import { nothingPresent } from "../../../src/core/history/questions/present.ts";
+import { buildViewForAddress } from "../../../src/commands/board/build-view.ts";
+import type { CommandOutput } from "../../../src/commands/terminal/view.ts";
+import { buildGitRepoApps } from "../../../src/core/history/queries/apps.ts";
+import { emptyLiveStatus } from "../../../src/core/history/queries/live-status.ts";
 import { columnsOf } from "../../support/samples/ask-history.ts";
 import { bundles, startEstate, withoutBundle } from "./estate.ts";
 
-const table = (answer: Answer) => columnsOf(answer, "APP", "STAGE", "VERSION", "STATE", "TITLE");
+const table = (answer: CommandOutput) => columnsOf(answer, "APP", "STAGE", "VERSION", "STATE", "TITLE");
 
 test("one GitRepo: each folder is an app with its own version, last change and past", async () => {
   const files = bundles({ "apps/wiki": "acme/wiki:1", "apps/media/radio": "acme/tuner:1", deploy: "acme/book:1" });
@@ -39,11 +39,13 @@ test("one GitRepo: each folder is an app with its own version, last change and p
       { name: "house", stages: [{ gitRepo: "house", bundleCount: 3, bundles: [{ app: "wiki", bundle: "house-apps-wiki" }] }] },
     ],
   });
-  const known = { apps: appsOf(it.stage.histories.all), present: nothingPresent, now: it.now() };
-  expect(viewAt({ find: "wiki" }, known)).toMatchObject({ apps: [{ name: "wiki", stages: [{ bundle: "house-apps-wiki" }] }] });
+  const known = { apps: buildGitRepoApps(it.stage.histories.all), present: emptyLiveStatus, now: it.now() };
+  expect(buildViewForAddress({ find: "wiki" }, known)).toMatchObject({
+    apps: [{ name: "wiki", stages: [{ bundle: "house-apps-wiki" }] }],
+  });
   const app = "fleet-default/house";
   const names = [{ app }, { app, bundle: "house-apps-wiki" }, { app: "fleet-default/wiki" }].map((address) =>
-    viewAt(address, known),
+    buildViewForAddress(address, known),
   );
   expect(names).toMatchObject([{ name: "house" }, { name: "wiki" }, { name: "wiki" }]);
 });
@@ -139,7 +141,10 @@ test("the board folds a bundle of configuration until it gets a workload", async
   const settings = { "apps/rules/fleet.yaml": "# Empty\n", "apps/rules/a.yaml": "apiVersion: v1\nkind: ConfigMap\n" };
   await using it = await startEstate({ files: { ...bundles({ "apps/wiki": "acme/wiki" }), ...settings } });
   const folded = () => {
-    const view = viewAt({}, { apps: appsOf(it.stage.histories.all), present: nothingPresent, now: it.now() });
+    const view = buildViewForAddress(
+      {},
+      { apps: buildGitRepoApps(it.stage.histories.all), present: emptyLiveStatus, now: it.now() },
+    );
     return view.kind === "board" && view.apps.filter((app) => app.isFolded).map((app) => app.name);
   };
   expect(folded()).toEqual(["rules"]);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { stringify } from "yaml";
 import { type Layout, layoutNames, makeOverrides } from "../../../bench/many-overrides.ts";
 import { cluster } from "../../../bench/rollout-objects.ts";
-import { check } from "../../../src/commands/check.ts";
+import { checkCommand } from "../../../src/commands/check.ts";
 import { runCommand } from "../../repository/docs/run-command.ts";
 import { LookingAhead, notified } from "../../support/samples/looking-ahead.ts";
 import { put } from "../../support/samples/rollout-inputs.ts";
@@ -12,7 +12,15 @@ const [few, many] = [40, 400];
 const when = 'stage == "prod" || target.name == "prod"';
 
 /** The functions that resolve, check or judge one Notification or one GitRepo. */
-const costly = ["decideGitRepo", "settle", "rulesOfChain", "specProblemsOf", "withheldSecrets", "ofValues", "Staging"];
+const costly = [
+  "decideGitRepo",
+  "resolveForGitRepo",
+  "buildChainRules",
+  "findSpecProblems",
+  "findWithheldSecrets",
+  "checkValues",
+  "StageResolver",
+];
 
 /** Counts the calls of all our functions during an action, callbacks included. */
 async function countCalls(act: () => unknown) {
@@ -65,7 +73,7 @@ test.each(layoutNames)("ten times the overrides by %s cost `check` at most twelv
   const countCheck = async (count: number) => {
     const { top, overrides } = makeOverrides(count, { layout });
     const text = [top, ...overrides].map((it) => stringify(it)).join("---\n");
-    return (await countCalls(async () => expect((await runCommand(check, ["-"], text)).exitCode).toBe(0))).all;
+    return (await countCalls(async () => expect((await runCommand(checkCommand, ["-"], text)).exitCode).toBe(0))).all;
   };
   const small = await countCheck(few);
   expect((await countCheck(many)) / small).toBeLessThan(12);

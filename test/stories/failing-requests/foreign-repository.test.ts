@@ -36,7 +36,7 @@ test.each([
       posts.push(body);
       return { status: 200, headers: {}, body: "ok" };
     },
-    secret: async ({ key }) => key,
+    readSecret: async ({ key }) => key,
   });
   onTestFinished(() => reporting.stop());
   const fleet = await playedGitRepo(

@@ -3,7 +3,7 @@ import { pino } from "pino";
 import { type MockInstance, vi } from "vitest";
 import { VirtualClock } from "../../../src/clock/virtual-clock.ts";
 import { MemoryDeliveryStore } from "../../../src/commands/replay/memory-delivery-store.ts";
-import { anyRepository } from "../../../src/core/notification/resolving/repository-policy.ts";
+import { allowAnyRepository } from "../../../src/core/notification/resolving/repository-policy.ts";
 import type { NotificationReport } from "../../../src/core/state/core-effect.ts";
 import { newCoreState } from "../../../src/core/state/core-state.ts";
 import type { CoreInput } from "../../../src/core/step.ts";
@@ -25,12 +25,12 @@ await Promise.all([import("probot"), import("@octokit/rest")]);
 
 const nothing = () => {};
 
-type Surroundings = Pick<DestinationIo, "http" | "secret">;
+type Surroundings = Pick<DestinationIo, "http" | "readSecret">;
 
 /** A Secret's value is its key. */
 const withoutWebhooks: Surroundings = {
   http: () => Promise.reject(new Error("there is no webhook")),
-  secret: async ({ key }) => key,
+  readSecret: async ({ key }) => key,
 };
 
 /** The engine with the real destinations and hosts, under a virtual clock. */
@@ -53,7 +53,7 @@ export class Reporting {
     this.#network = network;
   }
 
-  async start(settings: Partial<Settings>, { http, secret } = withoutWebhooks): Promise<void> {
+  async start(settings: Partial<Settings>, { http, readSecret } = withoutWebhooks): Promise<void> {
     const { clock } = this;
     const { fetch } = this.#network;
     const now = () => clock.now();
@@ -67,14 +67,20 @@ export class Reporting {
       onPushed: nothing,
       onInstalled: () => this.feed({ kind: "installed" }),
     });
-    const accounts = new AccountClients({ own: clients, connect, secret });
-    const hostOf = connectHosts({ gitHubClients: (...it) => accounts.of(...it), fetchTrusting: () => fetch, secret, now, clock });
+    const accounts = new AccountClients({ own: clients, connect, readSecret });
+    const getHost = connectHosts({
+      gitHubClients: (...it) => accounts.getClients(...it),
+      fetchTrusting: () => fetch,
+      readSecret,
+      now,
+      clock,
+    });
     const slots = new SlotMemories();
     const actor = new Actor({
       clock,
       store: new MemoryDeliveryStore(),
-      host: new GitReader({ hostOf, clock }),
-      io: ({ rule }) => ({ host: hostOf(rule.account), http, secret, inSlot: (slot, work) => slots.inSlot(slot, work) }),
+      host: new GitReader({ getHost, clock }),
+      io: ({ rule }) => ({ host: getHost(rule.account), http, readSecret, withSlot: (slot, work) => slots.withSlot(slot, work) }),
       slots,
       instance: { name: "", cluster: "c", shard: "" },
       note: (effect) => {
@@ -84,7 +90,7 @@ export class Reporting {
       },
       signal: this.#abort.signal,
     });
-    const state = newCoreState({ shard: "", repositoryPolicy: anyRepository, isOwnHost, canAskGitOf: isOwnHost });
+    const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository, isOwnHost, canQueryGitHost: isOwnHost });
     this.#engine = new Engine({ state, clock, actor, schedule: queueMicrotask });
     this.feed({ kind: "loaded", documents: [] });
   }

@@ -1,6 +1,6 @@
 import { test } from "vitest";
 import type { GitRepoRecord } from "../../../src/core/fleet/record.ts";
-import { broken } from "../../../src/core/verdict/ready-rule/clause.ts";
+import { newViolation } from "../../../src/core/verdict/ready-rule/clause.ts";
 import { readyRule } from "../../../src/core/verdict/ready-rule/ready-rule.ts";
 import { playMishaps } from "./play-mishaps.ts";
 import type { Shop } from "./world.ts";
@@ -16,7 +16,7 @@ function misleadingError(it: Shop): void {
 
 function awaitingOneField(it: Shop): void {
   const updateGeneration = ({ gitRepo }: { gitRepo: GitRepoRecord }) =>
-    gitRepo.updateGeneration === gitRepo.forceSyncGeneration ? null : broken("ForceSyncNotObserved");
+    gitRepo.updateGeneration === gitRepo.forceSyncGeneration ? null : newViolation("ForceSyncNotObserved");
   const rule = { ...readyRule, applied: { ...readyRule.applied, updateGeneration } };
   const { forceSync } = it;
   it.forceSync = () => {

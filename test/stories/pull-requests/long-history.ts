@@ -10,7 +10,7 @@ import { VirtualStage } from "./virtual-stage.ts";
 export interface Cost {
   /** The method and the path of each request to the git host. */
   readonly requests: readonly string[];
-  /** See `KnownCommits.visitedCount`. */
+  /** See `AncestryCache.visitedCount`. */
   readonly visited: number;
 }
 
@@ -93,7 +93,7 @@ export class LongHistory {
   }
 
   #visited(): number {
-    const { knownGit } = this.#stage.state;
-    return knownGit.of(namespace).visitedCount(parseRepository(this.#team.host.url)!);
+    const { gitCaches } = this.#stage.state;
+    return gitCaches.get(namespace).visitedCount(parseRepository(this.#team.host.url)!);
   }
 }

@@ -1,5 +1,5 @@
 import { Readable, Writable } from "node:stream";
-import { wait } from "../../../src/commands/wait.ts";
+import { waitCommand } from "../../../src/commands/wait.ts";
 import { below } from "./files.ts";
 import { type Merged, type Rest, rowsIn, type Said, type Tree, type Webhook } from "./record.ts";
 import { clusters, namespace } from "./staged-fleet.ts";
@@ -100,7 +100,7 @@ export class Observer {
     const output = new Writable({ write: (_text, _encoding, done) => (abort.abort(), done()) });
     const where = ["--repository", fullName, "--commit", commit, "--context", `fleet/${namespace}/${name}`];
     const followed = ["--branch", branch || `release-${Number.parseInt(pin.slice(1), 10)}`];
-    return await wait({
+    return await waitCommand({
       args: [...where, ...followed, ...(host === "github" ? [] : ["--git-host", host, "--api-url", apiUrl])],
       env: host === "github" ? { GITHUB_API_URL: apiUrl, GITHUB_TOKEN: token } : { GIT_HOST_TOKEN: token },
       stdin: Readable.from([]),

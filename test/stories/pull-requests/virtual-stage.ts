@@ -6,7 +6,7 @@ import { type FleetTimings, recordedTimings } from "../../../simulator/world/fle
 import type { VirtualClock } from "../../../src/clock/virtual-clock.ts";
 import { MemoryDeliveryStore } from "../../../src/commands/replay/memory-delivery-store.ts";
 import type { DeliveryDocument } from "../../../src/core/delivery/stream/delivery-document.ts";
-import { anyRepository } from "../../../src/core/notification/resolving/repository-policy.ts";
+import { allowAnyRepository } from "../../../src/core/notification/resolving/repository-policy.ts";
 import { type CoreState, newCoreState } from "../../../src/core/state/core-state.ts";
 import type { WorkloadAccess } from "../../../src/core/workloads/access.ts";
 import type { DestinationIo } from "../../../src/destinations/destination.ts";
@@ -17,7 +17,7 @@ import { connectHosts } from "../../../src/hosts/connect-hosts.ts";
 import { TokenClients } from "../../../src/hosts/github/token-clients.ts";
 import { GitReader } from "../../../src/hosts/git-reader.ts";
 import type { HttpRequest, HttpResponse } from "../../../src/http/request.ts";
-import { KnownVersions } from "../../../src/kubernetes/versions/bundle-versions.ts";
+import { BundleContentCache } from "../../../src/kubernetes/versions/bundle-versions.ts";
 import { Downstream } from "../../support/workloads/downstream.ts";
 import { Inbox } from "./inbox.ts";
 import { namespace, StagedFleet } from "./staged-fleet.ts";
@@ -95,7 +95,7 @@ export class VirtualStage {
     const dice = new Dice(seed);
     const nowMs = () => clock.now();
     const objects = new WatchedObjects(nowMs);
-    objects.projectOptions = { contentOf: new KnownVersions().of };
+    objects.projectOptions = { readContent: new BundleContentCache().get };
     const watch = new SimulatedWatch({ clock, dice: dice.fork("watch"), cuts: { rate: 0, mostMs: 0 }, nowMs, shard: "" });
     this.#clock = clock;
     this.#host = host;
@@ -220,9 +220,9 @@ export class VirtualStage {
     const isOwnHost = (name: string) => name === "github.com";
     this.state = newCoreState({
       shard: "",
-      repositoryPolicy: anyRepository,
+      repositoryPolicy: allowAnyRepository,
       isOwnHost,
-      canAskGitOf: isOwnHost,
+      canQueryGitHost: isOwnHost,
       workloadAccess: this.downstream.access,
       exportsApps: this.exportsApps,
       boardUrl: this.boardUrl,
@@ -252,11 +252,11 @@ export class VirtualStage {
       return this.front({ url, body: typeof init?.body === "string" ? init.body : "" }, () => fetch(input, init));
     };
     const clients = new TokenClients({ token, baseUrl: apiUrl, fetch: counted });
-    const secret = async () => token;
-    const hostOf = connectHosts({
+    const readSecret = async () => token;
+    const getHost = connectHosts({
       gitHubClients: async () => clients,
       fetchTrusting: () => counted,
-      secret,
+      readSecret,
       now: () => clock.now(),
     });
     const slots = new SlotMemories();
@@ -268,13 +268,13 @@ export class VirtualStage {
     return new Actor({
       clock,
       store: this.#store,
-      host: new GitReader({ hostOf, clock }),
+      host: new GitReader({ getHost, clock }),
       io: ({ rule }) => ({
-        host: hostOf(rule.account),
+        host: getHost(rule.account),
         http,
-        secret: async (reference) => this.readSecret?.(reference) ?? token,
+        readSecret: async (reference) => this.readSecret?.(reference) ?? token,
         histories: this.histories.store,
-        inSlot: (slot, work) => slots.inSlot(slot, work),
+        withSlot: (slot, work) => slots.withSlot(slot, work),
       }),
       workloads: this.downstream.reader,
       slots,

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { gitHubWritesHourly } from "../../../src/hosts/github/paced-fetch.ts";
+import { gitHubWritesHourly } from "../../../src/hosts/github/throttled-fetch.ts";
 import { writesOfBusyHour } from "./busy-hour.ts";
 
 test("an hour of 200 GitRepos with a commit every minute: one write before each outcome, within GitHub's limits", async () => {

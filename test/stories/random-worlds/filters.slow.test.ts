@@ -9,7 +9,7 @@ import { noSeams } from "../../../simulator/simulation/seams.ts";
 import type { SimulatedWorld } from "../../../simulator/simulation/simulated-world.ts";
 import { hostEvents } from "../../../src/core/destination/event-types.ts";
 import { eventTypes } from "../../../src/core/event-schema/event-types.ts";
-import type { WrittenDestination } from "../../../src/core/notification/schema/written-destination.ts";
+import type { DestinationSpec } from "../../../src/core/notification/schema/destination-spec.ts";
 import { isNight } from "../../night.ts";
 
 /** Few worlds have a failure that lasts until it is reported and then ends. Only those put a filter to the test. */
@@ -18,20 +18,17 @@ const seeds = Array.from({ length: isNight ? 600 : 200 }, (_, index) => index + 
 );
 
 /** Plays a random world, faults included, with some fields of each destination replaced. */
-async function playWith(
-  seed: number,
-  fieldsOf: (it: WrittenDestination) => Partial<WrittenDestination>,
-): Promise<SimulatedWorld> {
+async function playWith(seed: number, fieldsOf: (it: DestinationSpec) => Partial<DestinationSpec>): Promise<SimulatedWorld> {
   const notification = (object: unknown) => {
-    const { spec, ...rest } = object as { spec: { destinations: readonly WrittenDestination[] } };
+    const { spec, ...rest } = object as { spec: { destinations: readonly DestinationSpec[] } };
     return { ...rest, spec: { ...spec, destinations: spec.destinations.map((it) => ({ ...it, ...fieldsOf(it) })) } };
   };
   return await play({ seed, seams: { ...noSeams, notification } });
 }
 
 test.each(seeds)("in world %i, receivers cannot tell a filter by `when` from one by `events`", async (seed) => {
-  const all = ({ github, events }: WrittenDestination) => events ?? (github === undefined ? eventTypes : hostEvents);
-  const some = (destination: WrittenDestination) => {
+  const all = ({ github, events }: DestinationSpec) => events ?? (github === undefined ? eventTypes : hostEvents);
+  const some = (destination: DestinationSpec) => {
     const dice = new Dice(seed).fork(destination.name);
     const certain = dice.pick(all(destination));
     return all(destination).filter((it) => it === certain || dice.chance(0.5));

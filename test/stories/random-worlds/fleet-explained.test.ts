@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import { contexts, targetOf, withoutTarget } from "../../../simulator/checkers/contexts.ts";
 import { play } from "../../../simulator/simulation/play.ts";
 import type { SimulatedWorld } from "../../../simulator/simulation/simulated-world.ts";
-import { verdictsOf } from "../../../src/commands/explain/verdicts.ts";
+import { computeLiveVerdicts } from "../../../src/commands/explain/verdicts.ts";
 import { LiveCluster } from "../../../src/commands/live-cluster.ts";
 import { Inventory } from "../../../src/core/fleet/inventory.ts";
-import { judgeTargets } from "../../../src/core/verdict/judge.ts";
+import { evaluateTargets } from "../../../src/core/verdict/evaluate.ts";
 
 /** The objects that exist now, without the memory of Jobs that are gone. */
 function listed(watched: Inventory): Inventory {
@@ -25,20 +25,25 @@ function listed(watched: Inventory): Inventory {
 function phases({ shards, deliveries, nowMs: now }: SimulatedWorld) {
   const state = shards[0]?.process?.state;
   if (state === undefined) return [];
-  const { inventory, clusterClaims, notifications, memories } = state;
+  const { inventory, targetMatcher, notifications, memories } = state;
   const stored = [...deliveries.documents.values()].map(({ namespace, name, spec }) => ({ metadata: { namespace, name }, spec }));
   const cluster = new LiveCluster(listed(inventory), stored as never);
   return [...inventory.gitRepos()].flatMap((gitRepo) => {
-    const rules = notifications.resolution.rulesOf(gitRepo).rules.filter((it) => it.notification.name === "deployments");
+    const rules = notifications.resolution.getRules(gitRepo).rules.filter((it) => it.notification.name === "deployments");
     const [set, memory] = [rules[0]?.targets, memories.get(gitRepo.uid)];
     if (set === undefined || memory === undefined) return [];
     const live = cluster.gitRepo(gitRepo, now);
     const targets = set.targets.map((it) => ({ ...it, target: it.name }));
-    const ofRun = judgeTargets(
-      { view: live.view, memory, targets, claimOn: (deployment) => clusterClaims.claimOn(set, { deployment, inventory }, now) },
+    const ofRun = evaluateTargets(
+      {
+        view: live.view,
+        memory,
+        targets,
+        matchTarget: (deployment) => targetMatcher.matchDeployment(set, { deployment, inventory }, now),
+      },
       now,
     );
-    return verdictsOf(rules, { cluster, live, now }).map(({ rollout: { target, phase } }) => {
+    return computeLiveVerdicts(rules, { cluster, live, now }).map(({ rollout: { target, phase } }) => {
       return { gitRepo: gitRepo.name, target, run: ofRun.get(target)?.rollout.phase, explain: phase };
     });
   });

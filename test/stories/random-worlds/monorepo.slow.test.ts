@@ -22,11 +22,11 @@ test('in an hour of 30 pull requests, "No changes" delays no outcome, and says t
   // On the merge commit and the head of its own pull request, and on no other.
   expect(ledger.of("status").filter((it) => it.description.startsWith("Deployed to"))).toHaveLength(2 * 30);
   expect(gitHub.comments().map((it) => it.bodies[0]?.split("<details>")[0]?.match(/✅/g)?.length)).toEqual(Array(30).fill(1));
-  expect(engine.stuck().get("writeBudget")).toBeGreaterThanOrEqual(49);
+  expect(engine.countStuckStreams().get("writeBudget")).toBeGreaterThanOrEqual(49);
 
   await played.pass(2 * 3_600_000);
   expect(gitHub.latestStatuses().filter((it) => it.sha === repositories[0]?.head && it.state === "success")).toHaveLength(50);
-  expect(engine.streams()).toMatchObject({ pending: 0, failing: 0 });
+  expect(engine.countStreams()).toMatchObject({ pending: 0, failing: 0 });
 });
 
 test("with `unchanged: skip` a pull request costs at most 6 writes and one chat message", async () => {

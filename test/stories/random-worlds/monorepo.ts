@@ -7,8 +7,8 @@ import type { BundleContent } from "../../../simulator/world/fleet-content.ts";
 import type { Clock } from "../../../src/clock/clock.ts";
 import type { CoreState } from "../../../src/core/state/core-state.ts";
 import type { Fetch } from "../../../src/http/guarded-fetch.ts";
-import { pacedFetch, paceOf } from "../../../src/hosts/github/paced-fetch.ts";
-import { silent } from "../../../src/hosts/github/new-octokit.ts";
+import { createThrottledFetch, getThrottleConfig } from "../../../src/hosts/github/throttled-fetch.ts";
+import { silentOctokitLog } from "../../../src/hosts/github/new-octokit.ts";
 import { settingOf } from "../scenarios/scenario-setting.ts";
 import { ScriptedFaults } from "../scenarios/scripted-faults.ts";
 import { hostThrough } from "../../modules/github/host-of.ts";
@@ -100,5 +100,8 @@ function pacedOctokit(clock: Clock): Octokit {
     await new Promise<void>((resolve) => void clock.wakeAt(clock.now() + answerMs, resolve));
     return Response.json(data, response);
   };
-  return new Octokit({ log: silent, request: { fetch: pacedFetch({ clock, fetch, pace: paceOf("https://api.github.com") }) } });
+  return new Octokit({
+    log: silentOctokitLog,
+    request: { fetch: createThrottledFetch({ clock, fetch, throttle: getThrottleConfig("https://api.github.com") }) },
+  });
 }

@@ -9,7 +9,7 @@ const secret = "R0UTING-KEY";
 const accepted: HttpResponse = { status: 200, headers: {}, body: '{"ok": true}' };
 
 function receiver(answer: (body: string) => HttpResponse): Partial<Seams> {
-  return { io: (io) => ({ ...io, secret: async () => secret, http: async ({ body }) => answer(body) }) };
+  return { io: (io) => ({ ...io, readSecret: async () => secret, http: async ({ body }) => answer(body) }) };
 }
 
 function recipe(name: string): { destinations: object[] } {

@@ -65,6 +65,6 @@ function wrongEnd({ shards }: SimulatedWorld, calls: readonly SlackCall[]): read
   const stream = streams.find((it) => it?.orphanedFor === "");
   if (last === undefined || stream === undefined) return [];
   // A stage that Fleet holds back behind a failed one never gets an outcome.
-  if (isUnderWay(last) && stream.journal.turns.at(-1)?.outcome !== "open") return [`no outcome: ${named(last)}`];
+  if (isUnderWay(last) && stream.journal.commits.at(-1)?.outcome !== "open") return [`no outcome: ${named(last)}`];
   return last.kind === "edit" && last.send.message.rollout.failure !== null ? [`a failure notifies nobody: ${named(last)}`] : [];
 }

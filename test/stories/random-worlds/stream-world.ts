@@ -1,12 +1,12 @@
 import { withoutLandings } from "../../support/samples/landings.ts";
-import { consider } from "../../../src/core/reports/commits/consider.ts";
+import { reconcileStream } from "../../../src/core/reports/commits/reconcile-stream.ts";
 import type { DeliveryDocument } from "../../../src/core/delivery/stream/delivery-document.ts";
 import type { DeliveryEffect, Send } from "../../../src/core/delivery/stream/effect.ts";
-import type { Knowledge } from "../../../src/core/state/knowledge.ts";
+import type { CommitGraph } from "../../../src/core/state/commit-graph.ts";
 import { type DeliveryState, newDeliveryState } from "../../../src/core/delivery/stream/state.ts";
 import { step } from "../../support/samples/step-delivery.ts";
-import { type DeliveryInput, dueMs } from "../../../src/core/delivery/step.ts";
-import { KnownCommits } from "../../../src/core/git/known-commits.ts";
+import { type DeliveryInput, getDeliveryDueMs } from "../../../src/core/delivery/step.ts";
+import { AncestryCache } from "../../../src/core/git/ancestry-cache.ts";
 import type { Message } from "../../../src/core/message/message.ts";
 import type { Rule } from "../../../src/core/notification/rule.ts";
 import type { RolloutPhase } from "../../../src/core/verdict/rollout.ts";
@@ -25,9 +25,9 @@ export interface Received {
  */
 export class StreamWorld {
   readonly received: Received[] = [];
-  readonly commits = new KnownCommits();
+  readonly commits = new AncestryCache();
   /** Those that came in with base..head. */
-  landings: Knowledge["landings"] = withoutLandings.landings;
+  landings: CommitGraph["landings"] = withoutLandings.landings;
   readonly stored = new Map<string, DeliveryDocument>();
   saves = 0;
   now = 1_000_000;
@@ -57,8 +57,8 @@ export class StreamWorld {
   rest(limitMs: number): boolean {
     const endMs = this.now + limitMs;
     for (let turns = 0; turns < 10_000; turns += 1) {
-      if (this.#state.toJudge.size > 0) this.#look();
-      const next = dueMs(this.#state);
+      if (this.#state.toEvaluate.size > 0) this.#look();
+      const next = getDeliveryDueMs(this.#state);
       if (next === Infinity) return true;
       if (next > endMs) return false;
       this.now = Math.max(this.now, next);
@@ -71,15 +71,15 @@ export class StreamWorld {
   #look(): void {
     if (this.#current === null) return;
     const { commit, phase } = this.#current;
-    const knowledge = {
-      relation: (base: string, head: string) => this.commits.relation({ base, head }) ?? "unknownEver",
+    const graph = {
+      relation: (base: string, head: string) => this.commits.findRelation({ base, head }) ?? "unknownEver",
       landings: this.landings,
       pullRequest: withoutLandings.pullRequest,
     };
     const rollout = sampleRollout(commit, phase);
     // As in the core, a GitRepo that was judged holds back no stream.
-    this.#state.toJudge.clear();
-    const { effects } = consider(this.#state, { rule: this.#rule, rollout, memory: "", knowledge }, this.now);
+    this.#state.toEvaluate.clear();
+    const { effects } = reconcileStream(this.#state, { rule: this.#rule, rollout, memory: "", graph }, this.now);
     this.#perform(effects);
     this.#feed(null);
   }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { DeliveryState } from "../../../src/core/delivery/stream/state.ts";
-import { storedNow } from "../../../src/core/delivery/storage/stored-stream.ts";
+import { snapshotIntents } from "../../../src/core/delivery/storage/stored-stream.ts";
 import type { Rule } from "../../../src/core/notification/rule.ts";
 import type { RolloutPhase } from "../../../src/core/verdict/rollout.ts";
 import { sampleRule } from "../../support/samples/rollout.ts";
@@ -69,7 +69,7 @@ function orderViolations(world: StreamWorld): string[] {
   let last = "";
   for (const { message } of world.received) {
     const at = message.event === "GitRepoRolledBack" ? message.rolledBackTo : message.commit;
-    const relation = last === "" ? "same" : world.commits.relation({ base: last, head: at });
+    const relation = last === "" ? "same" : world.commits.findRelation({ base: last, head: at });
     const isTold = message.rolledBackTo !== "" || message.rolledBackFrom !== "" || message.relation === "diverged";
     if (relation !== "same" && relation !== "ahead" && !isTold)
       violations.push(`${at} after ${last} (${relation}) without a word`);
@@ -127,7 +127,7 @@ describe("one stream through crashes, lost answers and failed writes", () => {
 
   test("counter-test: compared with the acknowledged cursor alone, the order breaks", () => {
     const forget = (state: DeliveryState) => {
-      for (const stream of state.streams.values()) if (stream.front.phase !== "storing") changeStream(stream, { possible: [] });
+      for (const stream of state.streams.values()) if (stream.head.phase !== "storing") changeStream(stream, { possible: [] });
     };
     expect(breaksWith(forget)).toBe(true);
   });
@@ -135,7 +135,7 @@ describe("one stream through crashes, lost answers and failed writes", () => {
   test("counter-test: with intents that are not stored before the send, the order breaks", () => {
     const forget = (state: DeliveryState) => {
       for (const stream of state.streams.values()) {
-        changeStream(stream, { stored: storedNow(stream) });
+        changeStream(stream, { stored: snapshotIntents(stream) });
         state.active.add(stream);
       }
     };

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Monorepo } from "./monorepo.ts";
 import type { Seams } from "../../../simulator/simulation/seams.ts";
-import { stuckReports, stuckText } from "../../../src/commands/explain/stuck-reports.ts";
+import { listStuckReports, formatStuckReports } from "../../../src/commands/explain/stuck-reports.ts";
 import { restoreStream } from "../../../src/core/delivery/storage/stored-stream.ts";
 import type { NotificationReport } from "../../../src/core/state/core-effect.ts";
 
@@ -16,8 +16,8 @@ function shown({ state, world }: Monorepo, name: string) {
   return {
     failing,
     pending: streams.pending,
-    metric: Object.fromEntries([...world.shards[0]!.process!.engine.stuck()].filter(([, count]) => count > 0)),
-    explained: stuckText(stuckReports(stored, state.inventory.gitRepo("fleet-default", name)!.uid)),
+    metric: Object.fromEntries([...world.shards[0]!.process!.engine.countStuckStreams()].filter(([, count]) => count > 0)),
+    explained: formatStuckReports(listStuckReports(stored, state.inventory.gitRepo("fleet-default", name)!.uid)),
   };
 }
 

@@ -6,11 +6,11 @@ import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../../simulator/world/kubernetes-objects.ts";
 import { seededRandom } from "../../../simulator/world/seeded-random.ts";
 import { Inventory } from "../../../src/core/fleet/inventory.ts";
-import { project } from "../../../src/core/fleet/project.ts";
+import { projectObject } from "../../../src/core/fleet/project.ts";
 import type { RecordChange, FleetKind } from "../../../src/core/fleet/record.ts";
-import { judge, type Judgement } from "../../../src/core/verdict/judge.ts";
+import { evaluateRollout, type RolloutEvaluation } from "../../../src/core/verdict/evaluate.ts";
 import type { ReadyRule } from "../../../src/core/verdict/ready-rule/ready-rule.ts";
-import { answerBranchHead, newMemory, track, type RolloutMemory } from "../../../src/core/verdict/tracking/track.ts";
+import { recordBranchHead, newMemory, updateMemory, type RolloutMemory } from "../../../src/core/verdict/tracking/track.ts";
 import { gitRepoName, TruthStory } from "./truth-story.ts";
 
 export interface TruthWorldOptions {
@@ -48,8 +48,9 @@ const slowTimings: FleetTimings = {
 };
 
 /**
- * Plays a random story in the simulated Fleet, with the product's own inventory, `track` and `judge` watching, and the truth beside it:
- * whenever `judge` first says "ready" of a commit, that commit or a descendant of it must be what every cluster really holds.
+ * Plays a random story in the simulated Fleet, with the product's own inventory, `updateMemory` and `evaluateRollout` watching,
+ * and the truth beside it: whenever `evaluateRollout` first says "ready" of a commit, that commit or a descendant of it must be
+ * what every cluster really holds.
  */
 export function playTruthStory(options: TruthWorldOptions): TruthReport {
   const { seed, pollingIntervalMs = 2_000 } = options;
@@ -107,7 +108,7 @@ class Watcher {
   #wakeMs = Infinity;
   #said = "";
   #successes = 0;
-  #last: Judgement["rollout"] | null = null;
+  #last: RolloutEvaluation["rollout"] | null = null;
 
   constructor(options: TruthWorldOptions, parts: { fleet: Fleet; git: MemoryGit; story: TruthStory }) {
     this.#options = options;
@@ -132,7 +133,7 @@ class Watcher {
     if (uid === "" && nowMs >= this.#wakeMs) uid = this.#memory.key?.gitRepoUid ?? "";
     const view = uid === "" ? null : this.#inventory.view(uid);
     if (view === null) return;
-    track(this.#memory, view, nowMs);
+    updateMemory(this.#memory, view, nowMs);
     let judgement = this.#judge(view, nowMs);
     if (
       this.#options.hasGitHub === true &&
@@ -140,7 +141,7 @@ class Watcher {
       nowMs >= judgement.wantsBranchHeadAfterMs
     ) {
       const sha = this.#parts.git.head("", "main") ?? "";
-      answerBranchHead(this.#memory, { sha, askedMs: nowMs });
+      recordBranchHead(this.#memory, { sha, requestedMs: nowMs });
       judgement = this.#judge(view, nowMs);
     }
     this.#wakeMs = judgement.wakeAtMs;
@@ -167,13 +168,13 @@ class Watcher {
     return touched;
   }
 
-  #judge(view: Parameters<typeof track>[1], nowMs: number): Judgement {
+  #judge(view: Parameters<typeof updateMemory>[1], nowMs: number): RolloutEvaluation {
     const { settleMs = 15_000 } = this.#options;
     const timing = { settleMs, errorGraceMs: 180_000, notReadyDeadlineMs: 600_000 };
-    return judge({ view, memory: this.#memory, timing, modified: "failure" }, nowMs);
+    return evaluateRollout({ view, memory: this.#memory, timing, modified: "failure" }, nowMs);
   }
 
-  #check({ rollout }: Judgement, nowMs: number): void {
+  #check({ rollout }: RolloutEvaluation, nowMs: number): void {
     this.#last = rollout;
     const said = rollout.phase === "ready" ? JSON.stringify(rollout.key) : "";
     if (said !== "" && said !== this.#said) {
@@ -199,7 +200,7 @@ class Watcher {
 }
 
 function changeOf({ type, kind, object }: SeenChange): RecordChange | null {
-  const record = project(object, { kind: kind as FleetKind });
+  const record = projectObject(object, { kind: kind as FleetKind });
   if (record === null) return null;
   return type === "DELETED" ? { kind: "remove", recordKind: record.kind, uid: record.uid } : { kind: "put", record };
 }

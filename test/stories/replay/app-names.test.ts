@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { appsOf } from "../../../src/core/history/questions/apps.ts";
-import { bundleAppsOf } from "../../../src/core/history/questions/bundle-apps.ts";
+import { buildGitRepoApps } from "../../../src/core/history/queries/apps.ts";
+import { buildBundleApps } from "../../../src/core/history/queries/bundle-apps.ts";
 import { besideGitea } from "./beside-gitea.ts";
 
 test("outside: an app keeps its name when it is the last and when its folder moves, and has no version in between", async () => {
   const { historiesAt, requests } = await besideGitea("outside", "history");
   const shownAt = (ms: number) =>
-    bundleAppsOf(appsOf(historiesAt(ms / 1_000)))
+    buildBundleApps(buildGitRepoApps(historiesAt(ms / 1_000)))
       .flatMap(({ name, stages }) =>
         stages
           .slice(-1)

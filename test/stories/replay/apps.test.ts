@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
-import { status } from "../../../src/commands/status.ts";
+import { statusCommand } from "../../../src/commands/status.ts";
 import { askHistory } from "../../support/samples/ask-history.ts";
 import { historyTerminal } from "../../support/samples/history-terminal.ts";
 import { recordedMoment } from "./recorded-moment.ts";
@@ -14,7 +14,7 @@ async function shownAt(name: string, second: number, ...args: readonly string[])
     const created = objects.create(kinds.gitRepo, { metadata: { name: gitRepo } }, options);
     objects.replace(kinds.gitRepo, { ...created, status: counted }, { ...options, subresource: "status" });
   }
-  const { stdout } = await run(status, ...args, "-o=wide");
+  const { stdout } = await run(statusCommand, ...args, "-o=wide");
   const rows = stdout.split("\n").filter((it) => / ago /.test(it));
   return rows.map((it) => it.replace(/\S+ +(over )?\d+ \w+ ago/, "").replaceAll(/ +/g, " "));
 }

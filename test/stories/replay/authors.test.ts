@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { podCauseOf } from "../../../src/core/workloads/pod-cause.ts";
+import { findPodCause } from "../../../src/core/workloads/pod-cause.ts";
 import type { WorkloadRead } from "../../../src/core/workloads/workload-reads.ts";
 import { everyCluster } from "../../support/workloads/downstream.ts";
 import { podWith } from "../../support/workloads/pods.ts";
@@ -75,7 +75,7 @@ test("busy: #6 was deployed, #12 keeps its text, and #23 is only about coupons",
     if (purpose !== "cause" || name === undefined) return {};
     const pod = podWith({ app: { state: { waiting: { reason: "ErrImagePull", message: "not found" } } } });
     return {
-      cause: podCauseOf({ kind: "Deployment", namespace: "platform", name }, [pod], {
+      cause: findPodCause({ kind: "Deployment", namespace: "platform", name }, [pod], {
         cluster: clusterName,
         hasSecretValues: false,
       }),

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { parse } from "yaml";
 import { readCommits, readRecording } from "../../../src/commands/replay/recording.ts";
-import { type ReplayedRequest, replayRecording, type Replay } from "../../../src/commands/replay/replay-recording.ts";
+import { type ReplayedRequest, replayRecording, type ReplayOptions } from "../../../src/commands/replay/replay-recording.ts";
 import type { RolloutHistory } from "../../../src/core/history/rollout-history.ts";
 import { recordingsFolder, runOnMs } from "./replayed.ts";
 import { withFiles } from "./with-files.ts";
@@ -28,7 +28,7 @@ const notificationFile = (name: string) => (name === "slack" ? slackRecipe : fil
 
 /** Replays a recording of test/recordings/beside-gitea with the Notification "deployments", and those in `also`. */
 export async function besideGitea(
-  played: string | ({ readonly name: string } & Pick<Replay, "workloads">),
+  played: string | ({ readonly name: string } & Pick<ReplayOptions, "workloads">),
   ...also: readonly (
     | "audit"
     | "history"

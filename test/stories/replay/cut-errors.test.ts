@@ -1,12 +1,12 @@
 import { globSync, readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { cutToCause } from "../../../src/core/message/errors/cut-to-cause.ts";
-import { errorLine, shortenError } from "../../../src/core/message/errors/error-text.ts";
-import { lengthOf } from "../../../src/core/text/cut.ts";
+import { truncateError } from "../../../src/core/message/errors/truncate-error.ts";
+import { summarizeError, shortenError } from "../../../src/core/message/errors/error-text.ts";
+import { countCodePoints } from "../../../src/core/text/truncate.ts";
 import { recordingsFolder } from "./replayed.ts";
 import { errorOf } from "../../support/samples/fleet-errors.ts";
-import { bundleCause, causeText } from "../../../src/core/message/sentences/cause-text.ts";
+import { parseBundleCause, formatCause } from "../../../src/core/message/sentences/cause-text.ts";
 
 /** Every text that a recorded object has under the name `message`. */
 const texts = new Set(
@@ -23,13 +23,13 @@ const rooms = [80, 90, 102, 120, 200, 260];
 
 /** As in a status: the error is shortened for the message, gets its bundle's name, and is cut to the room that is left. */
 const shown = (text: string, room: number) =>
-  cutToCause(causeText(bundleCause({ bundle: "mono-infra-infra-logs", message: shortenError(text, 200) })!), room);
+  truncateError(formatCause(parseBundleCause({ bundle: "mono-infra-infra-logs", message: shortenError(text, 200) })!), room);
 
 test("every recorded error fits, and keeps the name of its bundle", () => {
   expect(texts.size).toBeGreaterThan(300);
   for (const text of texts)
     for (const room of rooms) {
-      expect(lengthOf(shown(text, room)), text).toBeLessThanOrEqual(room);
+      expect(countCodePoints(shown(text, room)), text).toBeLessThanOrEqual(room);
       expect(shown(text, room), text).toMatch(/^mono-infra-infra-logs: /);
     }
 });
@@ -53,5 +53,5 @@ test("an exceeded quota is named", () => {
 
 test("any other error keeps its last words, which are the cause", () => {
   for (const text of [...texts].filter((it) => !/is invalid: |exceeded quota/.test(it)))
-    for (const room of rooms) expect(shown(text, room).slice(-20), text).toContain(errorLine(text).slice(-20));
+    for (const room of rooms) expect(shown(text, room).slice(-20), text).toContain(summarizeError(text).slice(-20));
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { replay } from "../../../src/commands/replay.ts";
+import { replayCommand } from "../../../src/commands/replay.ts";
 import type { ReplayedRequest } from "../../../src/commands/replay/replay-recording.ts";
 import { examples, type Played, playBesideInstall, textOf } from "../../repository/docs/beside-install.ts";
 import { runCommand } from "../../repository/docs/run-command.ts";
@@ -110,7 +110,7 @@ test.each([
 ])("%s.md quotes what the guide's stages say in the recording %s: %s", async (page, name, words) => {
   const path = `test/recordings/stages/${name}`;
   const args = [`${path}.jsonl.gz`, "--commits", `${path}.commits.jsonl`, "--github-confirms", "--notification", "-"];
-  const { stdout } = await runCommand(replay, args, stagesWithDestinations);
+  const { stdout } = await runCommand(replayCommand, args, stagesWithDestinations);
   expect(textOf(`docs/guide/${page}.md`)).toContain(words);
   expect(stdout.match(/"description":.*/g)?.join("\n")).toContain(words);
 });

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { parse } from "yaml";
 import { type Recording, readCommits, readRecording } from "../../../src/commands/replay/recording.ts";
-import { type Replay, type ReplayedRequest, replayRecording } from "../../../src/commands/replay/replay-recording.ts";
+import { type ReplayOptions, type ReplayedRequest, replayRecording } from "../../../src/commands/replay/replay-recording.ts";
 import { recipeSpec } from "../../support/samples/recipe.ts";
 import { recordingsFolder, runOnMs } from "./replayed.ts";
 
@@ -25,7 +25,7 @@ const notification = (name: string, spec: object) => ({
 /** All that people hear of a recording under `recommended=byApp`, with a chat, a pager and, by default, three targets. */
 export async function heardIn(
   name: string,
-  workloads?: Replay["workloads"],
+  workloads?: ReplayOptions["workloads"],
   { hasTargets = true, edit = (it: Recording) => it, specOf = recipeSpec, agentCheckinIntervalMs = 900_000 } = {},
 ) {
   const [recording, commits] = [

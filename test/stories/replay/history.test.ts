@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
 import { VirtualClock } from "../../../src/clock/virtual-clock.ts";
-import { type RecordedCommit, RecordedCommits, recordedCommit } from "../../../src/commands/replay/recorded-commits.ts";
-import { recordedReader } from "../../../src/commands/replay/recorded-hosts.ts";
+import { type RecordedCommit, RecordedCommits, recordedCommitSchema } from "../../../src/commands/replay/recorded-commits.ts";
+import { createRecordedReader } from "../../../src/commands/replay/recorded-hosts.ts";
 import { readCommits, readRecording } from "../../../src/commands/replay/recording.ts";
 import { replayRecording } from "../../../src/commands/replay/replay-recording.ts";
-import { pullRequestsIn } from "../../../src/core/git/landing.ts";
+import { listLandedPullRequests } from "../../../src/core/git/landing.ts";
 import { leftAfter, pathsOf } from "../../support/samples/landings-text.ts";
 import { recordingsFolder } from "./replayed.ts";
 
@@ -57,7 +57,7 @@ test("a repository has a history only if an account of run could ask its host", 
 
 async function ask(commits: readonly RecordedCommit[], question: { base: string; head: string; withOriginals?: true }) {
   const settings = { gheHost: "", gitHubApiUrl: "" };
-  const reader = recordedReader({
+  const reader = createRecordedReader({
     commits: new RecordedCommits(commits),
     settings,
     clock: new VirtualClock(0),
@@ -66,7 +66,7 @@ async function ask(commits: readonly RecordedCommit[], question: { base: string;
   const repository = { host: "github.com", owner: "acme", name: "shop" };
   const answer = await reader.pullRequests({ repository, branch: "main", ...question }, new AbortController().signal);
   if (answer.kind !== "pullRequests") throw new Error(`the answer is ${JSON.stringify(answer)}`);
-  const pullRequests = pullRequestsIn(answer.landings);
+  const pullRequests = listLandedPullRequests(answer.landings);
   return {
     ...answer,
     pullRequests,
@@ -130,7 +130,9 @@ test("the documented command gives enough for pull requests, reverts, their reve
 const shaOf = (place: number) => String(place).repeat(40);
 /** A straight history after the root, which is commit 0. */
 const straight = (...lines: readonly object[]) =>
-  [{}, ...lines].map((it, place) => recordedCommit.parse({ sha: shaOf(place), parents: place ? [shaOf(place - 1)] : [], ...it }));
+  [{}, ...lines].map((it, place) =>
+    recordedCommitSchema.parse({ sha: shaOf(place), parents: place ? [shaOf(place - 1)] : [], ...it }),
+  );
 
 test("without a diff, a pull request's files count as changed, with unknown lines", async () => {
   const changing = (number: number, ...files: string[]) => ({

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
-import { status } from "../../../src/commands/status.ts";
+import { statusCommand } from "../../../src/commands/status.ts";
 import type { RolloutHistory } from "../../../src/core/history/rollout-history.ts";
 import { historyTerminal } from "../../support/samples/history-terminal.ts";
 import { type BesideGitea, besideGitea } from "./beside-gitea.ts";
@@ -46,8 +46,10 @@ test("drop: the pull request that takes the app off production is told so, and t
     drop.requests.filter((it) => it.destination === "status" && it.commit.startsWith("43cd1f2") && it.event === "GitRepoReady"),
   ).toEqual([]);
   const [during, after] = [await historyTerminal(historiesAt(drop, 1_900)), await historyTerminal(historiesAt(drop, Infinity))];
-  expect((await during.run(status, "--pull-request=2")).stdout).toMatch(/prod +removed .* removed from this stage by 43cd1f2/);
-  expect((await after.run(status, "--pull-request=1", "-o=wide")).stdout).toMatch(/prod +deployed  /);
+  expect((await during.run(statusCommand, "--pull-request=2")).stdout).toMatch(
+    /prod +removed .* removed from this stage by 43cd1f2/,
+  );
+  expect((await after.run(statusCommand, "--pull-request=1", "-o=wide")).stdout).toMatch(/prod +deployed  /);
 });
 
 /** What `status` says if the histories have stopped at one second, and Fleet is at another. */
@@ -65,7 +67,7 @@ async function shownBehind(
     { ...created, status: { ...gitRepos.get("move"), ...edit } },
     { ...options, subresource: "status" },
   );
-  return (await run(status, "-o=wide", ...args)).stdout;
+  return (await run(statusCommand, "-o=wide", ...args)).stdout;
 }
 
 test.each([

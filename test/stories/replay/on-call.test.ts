@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { expect, test } from "vitest";
 import { type Recording, readCommits, readRecording } from "../../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording } from "../../../src/commands/replay/replay-recording.ts";
-import { objectOf } from "../../../src/core/fleet/raw-value.ts";
+import { toObject } from "../../../src/core/fleet/raw-value.ts";
 import { recipeSpec } from "../../support/samples/recipe.ts";
 import { recordingsFolder, runOnMs } from "./replayed.ts";
 
@@ -81,9 +81,9 @@ test("a crash is blamed on the change that began it, not on a later change of th
 
 test("the bundle of a parent folder is not announced beside the app below it", async () => {
   const asParent = (object: unknown) => {
-    const { kind, metadata, spec } = objectOf(object);
-    if (kind !== "Bundle" || objectOf(metadata)["name"] !== "move-apps-cart") return objectOf(object);
-    return { ...objectOf(object), spec: { ...objectOf(spec), resources: { below: ["move-apps-pay"] } } };
+    const { kind, metadata, spec } = toObject(object);
+    if (kind !== "Bundle" || toObject(metadata)["name"] !== "move-apps-cart") return toObject(object);
+    return { ...toObject(object), spec: { ...toObject(spec), resources: { below: ["move-apps-pay"] } } };
   };
   const { chat } = await toldOf("outside", "prod", (it) => ({
     ...it,

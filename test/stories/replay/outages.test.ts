@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
 import { expect, test } from "vitest";
 import { readCommits, readRecording } from "../../../src/commands/replay/recording.ts";
-import { type Replay, replayRecording } from "../../../src/commands/replay/replay-recording.ts";
-import { podCauseOf } from "../../../src/core/workloads/pod-cause.ts";
+import { type ReplayOptions, replayRecording } from "../../../src/commands/replay/replay-recording.ts";
+import { findPodCause } from "../../../src/core/workloads/pod-cause.ts";
 import type { WorkloadRead } from "../../../src/core/workloads/workload-reads.ts";
 import { recipeSpec } from "../../support/samples/recipe.ts";
 import { everyCluster } from "../../support/workloads/downstream.ts";
@@ -16,7 +16,7 @@ const deployments = {
 };
 
 /** What the chat, the pager and the comments got from a second of a recording on, as "178 slack ⚠️ …". */
-async function toldIn(name: string, fromSecond: number, workloads?: Replay["workloads"]): Promise<readonly string[]> {
+async function toldIn(name: string, fromSecond: number, workloads?: ReplayOptions["workloads"]): Promise<readonly string[]> {
   const recording = await readRecording(resolve(recordingsFolder, `beside-gitea/${name}.jsonl.gz`));
   const commits = await readCommits(resolve(recordingsFolder, `beside-gitea/${name}.commits.jsonl`));
   const recipes = ["slack", "pagerduty"].map((it) => [it, { ...recipeSpec(it), targetsFrom: "deployments" }] as const);
@@ -52,7 +52,7 @@ test("worse: the edit calls nobody, and the deleted Deployment does", async () =
 test("flap: the crash loop is told with the second crash, at second 172, and pages after its grace period", async () => {
   // During each of cart's dips after its success, kubectl showed a container that had ended and was restarted before.
   const pod = podWith({ app: { restartCount: 1, state: { terminated: { exitCode: 1, reason: "Error" } } } });
-  const cause = podCauseOf({ kind: "Deployment", namespace: "flap-prod", name: "cart" }, [pod], {
+  const cause = findPodCause({ kind: "Deployment", namespace: "flap-prod", name: "cart" }, [pod], {
     cluster: "prod1",
     hasSecretValues: false,
   });

@@ -6,7 +6,7 @@ import { replayRecording } from "../../../src/commands/replay/replay-recording.t
 import type { EventData } from "../../../src/core/event-schema/event-data.ts";
 import { eventTypes } from "../../../src/core/event-schema/event-types.ts";
 import { partialFields } from "../../../src/core/event-schema/partial-fields.ts";
-import { contextShape, shapeAt } from "../../../src/core/template/shape.ts";
+import { contextShape, getShapeAtPath } from "../../../src/core/template/shape.ts";
 import { playScenario } from "../scenarios/player.ts";
 import { parseScenario } from "../scenarios/scenario.ts";
 import { recordingsFolder } from "./replayed.ts";
@@ -70,7 +70,7 @@ test("no event has a field that it is said to lack", async () => {
         wrong.map((it) => it.type),
         name,
       ).toEqual([]);
-      expect(shapeAt(contextShape, name), name).not.toBeNull();
+      expect(getShapeAtPath(contextShape, name), name).not.toBeNull();
     }
   }
 });

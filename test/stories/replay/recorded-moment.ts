@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { readCommits, readRecording } from "../../../src/commands/replay/recording.ts";
 import { replayRecording } from "../../../src/commands/replay/replay-recording.ts";
-import { nameOf, objectOf } from "../../../src/core/fleet/raw-value.ts";
+import { toName, toObject } from "../../../src/core/fleet/raw-value.ts";
 import type { RolloutHistory } from "../../../src/core/history/rollout-history.ts";
 import { recordingsFolder } from "./replayed.ts";
 
@@ -24,10 +24,10 @@ export async function recordedMoment(name: string, second: number) {
     const { spec } = request.body as { spec: RolloutHistory };
     histories.set(spec.gitRepo, { ...spec, namespace });
   });
-  const objects = recording.changes.filter((it) => it.ms <= second * 1_000).map((it) => objectOf(it.object));
+  const objects = recording.changes.filter((it) => it.ms <= second * 1_000).map((it) => toObject(it.object));
   const gitRepos = objects.filter((it) => it["kind"] === "GitRepo");
   return {
     histories: [...histories.values()],
-    gitRepos: new Map(gitRepos.map((it) => [nameOf(objectOf(it["metadata"])["name"]), objectOf(it["status"])])),
+    gitRepos: new Map(gitRepos.map((it) => [toName(toObject(it["metadata"])["name"]), toObject(it["status"])])),
   };
 }

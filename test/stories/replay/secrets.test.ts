@@ -6,19 +6,19 @@ import { isDeepStrictEqual } from "node:util";
 import { gunzipSync } from "node:zlib";
 import { afterEach, expect, test, vi } from "vitest";
 import { stripObject } from "../../../src/commands/record/strip-object.ts";
-import { replay } from "../../../src/commands/replay.ts";
-import { withAssumedSecrets } from "../../../src/commands/replay/assumed-secrets.ts";
+import { replayCommand } from "../../../src/commands/replay.ts";
+import { assumeSecretValues } from "../../../src/commands/replay/assumed-secrets.ts";
 import { MemoryDeliveryStore } from "../../../src/commands/replay/memory-delivery-store.ts";
-import { recordedCommit } from "../../../src/commands/replay/recorded-commits.ts";
+import { recordedCommitSchema } from "../../../src/commands/replay/recorded-commits.ts";
 import { type Recording, readRecording } from "../../../src/commands/replay/recording.ts";
 import { replayRecording } from "../../../src/commands/replay/replay-recording.ts";
 import { eventTypes } from "../../../src/core/event-schema/event-types.ts";
-import { project } from "../../../src/core/fleet/project.ts";
-import { isPermanent } from "../../../src/core/verdict/failures/is-permanent.ts";
-import { safeText } from "../../../src/core/fleet/errors/read-error.ts";
+import { projectObject } from "../../../src/core/fleet/project.ts";
+import { isPermanentError } from "../../../src/core/verdict/failures/is-permanent.ts";
+import { sanitizeError } from "../../../src/core/fleet/errors/read-error.ts";
 import { dumpingErrors, quotingErrors } from "../../support/samples/fleet-errors.ts";
 import { recordingsFolder } from "./replayed.ts";
-import { SecretValueUsers } from "../../../src/core/fleet/errors/error-source.ts";
+import { SecretValueTracker } from "../../../src/core/fleet/errors/error-source.ts";
 
 const marker = "zq7Marker";
 const fileOf = (name: string) => resolve(recordingsFolder, name);
@@ -47,7 +47,7 @@ async function outputsOf(recording: Recording): Promise<string> {
 }
 
 function pullRequestOf(number: number) {
-  return recordedCommit.parse({ sha: "a", parents: [], pullRequest: number }).pullRequest;
+  return recordedCommitSchema.parse({ sha: "a", parents: [], pullRequest: number }).pullRequest;
 }
 
 /** The fields that hold names, ids, states, times and selectors. All others count as text. */
@@ -106,23 +106,23 @@ test.each([
   const outputs = await outputsOf(recording);
   expect(outputs).toContain(stays);
   expect(new RegExp(`.{0,200}${marker}`).exec(outputs.includes(marker) ? outputs : "")?.[0]).toBeUndefined();
-  const again = withAssumedSecrets(changed(recording, recorded));
+  const again = assumeSecretValues(changed(recording, recorded));
   expect(JSON.stringify(again.changes.find((it) => JSON.stringify(it).includes(marker)))).toBeUndefined();
   expect(await outputsOf(again)).toBe(outputs);
 });
 
 test("every recorded object gives the same record after it has gone through `record`", async () => {
   // A recording names no Secret, and a replay reads none.
-  const recordOf = (object: unknown) => ({ ...project(object), kubeconfigSecret: undefined, secretNames: undefined });
+  const recordOf = (object: unknown) => ({ ...projectObject(object), kubeconfigSecret: undefined, secretNames: undefined });
   for (const file of globSync(`${recordingsFolder}/**/*.jsonl.gz`)) {
     const { changes } = await readRecording(file);
     const differing = changes.find(({ object }) => !isDeepStrictEqual(recordOf(recorded(object)), recordOf(object)));
-    expect(project(differing && recorded(differing.object)), file).toEqual(project(differing?.object));
+    expect(projectObject(differing && recorded(differing.object)), file).toEqual(projectObject(differing?.object));
   }
 });
 
 test.each(Object.entries({ ...quotingErrors, ...dumpingErrors }))("%s fails a commit as soon if it is withheld", (_, error) => {
-  expect(isPermanent(safeText(error.text(marker), true))).toBe(isPermanent(error.text(marker)));
+  expect(isPermanentError(sanitizeError(error.text(marker), true))).toBe(isPermanentError(error.text(marker)));
 });
 
 test("a real Fleet's error quotes a Secret's value: `replay` gives field, cause and the command", async () => {
@@ -134,7 +134,7 @@ test("a real Fleet's error quotes a Secret's value: `replay` gives field, cause 
     ...["deployments", "audit"].map((it) => `--notification=${fileOf(`beside-gitea/notification-${it}.yaml`)}`),
   ];
   const printed = text(stdout);
-  expect(await replay({ args, env: {}, stdin: Readable.from([]), stdout, stderr })).toBe(0);
+  expect(await replayCommand({ args, env: {}, stdin: Readable.from([]), stdout, stderr })).toBe(0);
   stdout.end();
   expect(await printed).not.toMatch(/hunter2|MARKER/);
   const comment = (await printed).split("\n").findLast((it) => it.includes("/comments"));
@@ -151,10 +151,10 @@ test("a Cluster's templateValues are withheld: as they are watched, as they are 
       ? { ...(it as object), spec: { templateValues: { note: "MARKERF secret!" } } }
       : it,
   );
-  const fed = new SecretValueUsers();
+  const fed = new SecretValueTracker();
   const stripped = changed(live, (it) => stripObject(it, fed));
   expect(JSON.stringify(stripped)).not.toContain("MARKERF");
-  for (const variant of [live, stripped, withAssumedSecrets(recording)]) {
+  for (const variant of [live, stripped, assumeSecretValues(recording)]) {
     const outputs = await outputsOf(variant);
     expect([outputs.includes("a valid label must be"), outputs.includes("MARKERF")]).toEqual([true, false]);
   }

@@ -1,20 +1,20 @@
-import { historyName, type KeptHistory } from "../../../src/core/history/kept-history.ts";
+import { toHistoryName, type StoredHistory } from "../../../src/core/history/stored-history.ts";
 import { fromHistoryObject, toHistoryObject } from "../../../src/kubernetes/rollout-history-object.ts";
 import type { HistoryStore } from "../../../src/ports/ports.ts";
 import { askHistory } from "../../support/samples/ask-history.ts";
 
 /** Keeps the histories of a replay, and what `status` prints of them in 100 columns. */
 export class StatusTables {
-  readonly #kept = new Map<string, KeptHistory>();
+  readonly #kept = new Map<string, StoredHistory>();
   /** The first row with each note, by that note. */
   readonly #rows = new Map<string, string>();
 
   readonly store: HistoryStore = {
     update: async (place, change) => {
-      const before = this.#kept.get(historyName(place)) ?? null;
+      const before = this.#kept.get(toHistoryName(place)) ?? null;
       const kept = change(before);
       if (kept === null) return;
-      this.#kept.set(historyName(place), kept);
+      this.#kept.set(toHistoryName(place), kept);
       const known = failuresOf(before);
       if (failuresOf(kept).every((it) => known.includes(it))) return;
       for (const [note, row] of rowsByNote(this.table())) if (!this.#rows.has(note)) this.#rows.set(note, row);
@@ -36,7 +36,7 @@ export class StatusTables {
   }
 }
 
-function failuresOf(kept: KeptHistory | null): readonly string[] {
+function failuresOf(kept: StoredHistory | null): readonly string[] {
   const all = kept === null ? [] : [kept.history, ...(kept.history.bundles ?? [])];
   return all.flatMap(({ bundle, current }) => (/failed|degraded/.test(current.state) ? `${bundle?.name} ${current.cause}` : []));
 }

@@ -4,10 +4,10 @@ import { stringify } from "yaml";
 import { stripObject } from "../../../src/commands/record/strip-object.ts";
 import { type RecordedChange, readCommits, readRecording } from "../../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording } from "../../../src/commands/replay/replay-recording.ts";
-import { type RawObject, objectOf } from "../../../src/core/fleet/raw-value.ts";
-import { appsOf } from "../../../src/core/history/questions/apps.ts";
-import { lackingIn } from "../../../src/core/history/questions/lacking.ts";
-import { versionText } from "../../../src/core/history/recognised.ts";
+import { type RawObject, toObject } from "../../../src/core/fleet/raw-value.ts";
+import { buildGitRepoApps } from "../../../src/core/history/queries/apps.ts";
+import { listStageGaps } from "../../../src/core/history/queries/stage-gaps.ts";
+import { formatVersion } from "../../../src/core/history/display-texts.ts";
 import type { RolloutHistory } from "../../../src/core/history/rollout-history.ts";
 import { recordingsFolder } from "./replayed.ts";
 
@@ -31,11 +31,11 @@ const destinations = [
 async function written(name: string, { spec = () => ({}), diffs = {}, each = (it) => it, edit = (it) => it, selection }: Added) {
   const recorded = await readRecording(resolve(recordingsFolder, `${name}.jsonl.gz`));
   const changes = edit(recorded.changes).map((change) => {
-    const object = objectOf(change.object);
-    const { name: bundle, labels } = objectOf(object["metadata"]);
-    const commit = String(objectOf(labels)["fleet.cattle.io/commit"]).slice(0, 7);
+    const object = toObject(change.object);
+    const { name: bundle, labels } = toObject(object["metadata"]);
+    const commit = String(toObject(labels)["fleet.cattle.io/commit"]).slice(0, 7);
     const more = object["kind"] === "Bundle" ? spec(String(bundle), commit) : {};
-    return { ...change, object: each({ ...object, spec: { ...objectOf(object["spec"]), ...more } }) };
+    return { ...change, object: each({ ...object, spec: { ...toObject(object["spec"]), ...more } }) };
   });
   const known = selection === undefined ? await readCommits(resolve(recordingsFolder, `${name}.commits.jsonl`)) : [];
   const commits = known.map((it) => ({ ...it, diff: diffs[it.sha.slice(0, 7)] ?? it.diff }));
@@ -60,7 +60,7 @@ async function replayed(name: string, added: Added = {}) {
 
 function cellOf({ gitRepo, current, running }: RolloutHistory): readonly string[] {
   const text = ({ versions = [], lastChange }: NonNullable<typeof running>) =>
-    [...versions.map(versionText), lastChange?.title ?? []].flat().join(", ");
+    [...versions.map(formatVersion), lastChange?.title ?? []].flat().join(", ");
   if (current.state === "deploying") return [];
   return [
     `${gitRepo} ${current.state}: ${text(current)}${current.state === "deployed" || !running ? "" : ` (runs ${text(running)})`}`,
@@ -131,8 +131,8 @@ test("shop: production lacks each version of staging until it is promoted", asyn
   const { histories } = await written("beside-gitea/shop", shop);
   const newest = new Map<string, RolloutHistory>();
   const lacked = histories.map((history) => {
-    const lacking = appsOf([...newest.set(history.gitRepo, history).values()]).flatMap(lackingIn);
-    const texts = lacking.flatMap(({ to, versions = [] }) => versions.map((it) => `${to.name}: ${versionText(it.version)}`));
+    const lacking = buildGitRepoApps([...newest.set(history.gitRepo, history).values()]).flatMap(listStageGaps);
+    const texts = lacking.flatMap(({ to, versions = [] }) => versions.map((it) => `${to.name}: ${formatVersion(it.version)}`));
     return texts.join();
   });
   expect(lacked.filter((it, index) => it !== lacked[index - 1])).toEqual(["", "prod: shop:2", "", "prod: shop:3"]);
@@ -181,7 +181,7 @@ test("twoapps: a failed app bears the title of its own pull request", async () =
 test("a pinned tag is a version, and a pinned commit is none", async () => {
   const pinned = async (tag: string | undefined) => {
     const each = (object: RawObject) => {
-      const spec = objectOf(object["spec"]);
+      const spec = toObject(object["spec"]);
       return spec["revision"] && tag !== undefined ? { ...object, spec: { ...spec, revision: tag } } : object;
     };
     return (await replayed("0.16.1-07-revision-older-then-back", { each, selection: {} })).cells;
@@ -193,7 +193,7 @@ test("a pinned tag is a version, and a pinned commit is none", async () => {
 test("a new pin is no version of the former commit, although Fleet names its first Job after that", async () => {
   // As recorded, the Job for v2 is gone before its success is seen.
   const edit = (changes: readonly RecordedChange[]) => {
-    const at = (ms: number) => objectOf(changes.find((it) => it.ms === ms)?.object);
+    const at = (ms: number) => toObject(changes.find((it) => it.ms === ms)?.object);
     const object = { ...at(1_628_593), status: at(1_587_984)["status"] };
     return changes.map((it): RecordedChange => (it.ms === 1_630_783 ? { ...it, type: "MODIFIED", object } : it));
   };

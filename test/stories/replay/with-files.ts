@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { parse } from "yaml";
 import type { Recording } from "../../../src/commands/replay/recording.ts";
-import { objectOf } from "../../../src/core/fleet/raw-value.ts";
+import { toObject } from "../../../src/core/fleet/raw-value.ts";
 
 type Files = ReadonlyMap<string, string>;
 
@@ -14,14 +14,14 @@ export async function withFiles(recording: Recording, commitsFile: string): Prom
     return commit === undefined ? new Map() : patched(filesAt(commit.parents[0]), commit.diff);
   };
   const changes = recording.changes.map((change) => {
-    const object = objectOf(change.object);
+    const object = toObject(change.object);
     if (object["kind"] !== "Bundle") return change;
-    const files = filesAt(objectOf(objectOf(object["metadata"])["labels"])["fleet.cattle.io/commit"]);
-    const { targetCustomizations: targets } = objectOf(parse(files.get("app/fleet.yaml") ?? ""));
+    const files = filesAt(toObject(toObject(object["metadata"])["labels"])["fleet.cattle.io/commit"]);
+    const { targetCustomizations: targets } = toObject(parse(files.get("app/fleet.yaml") ?? ""));
     const resources = [...files].flatMap(([path, content]) =>
       /^app\/(?!fleet\.yaml)/.test(path) ? { name: path.slice("app/".length), content } : [],
     );
-    return { ...change, object: { ...object, spec: { ...objectOf(object["spec"]), resources, targets } } };
+    return { ...change, object: { ...object, spec: { ...toObject(object["spec"]), resources, targets } } };
   });
   return { ...recording, changes };
 }

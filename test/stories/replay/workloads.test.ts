@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { podCauseOf } from "../../../src/core/workloads/pod-cause.ts";
-import type { WorkloadAnswer, WorkloadRead } from "../../../src/core/workloads/workload-reads.ts";
+import { findPodCause } from "../../../src/core/workloads/pod-cause.ts";
+import type { WorkloadResult, WorkloadRead } from "../../../src/core/workloads/workload-reads.ts";
 import { askHistory, columnsOf } from "../../support/samples/ask-history.ts";
 import { everyCluster } from "../../support/workloads/downstream.ts";
 import { recordedObjects } from "../../support/workloads/recorded.ts";
 import { type BesideGitea, besideGitea } from "./beside-gitea.ts";
 
-const answering = (answer: (read: WorkloadRead) => WorkloadAnswer) => ({
+const answering = (answer: (read: WorkloadRead) => WorkloadResult) => ({
   access: everyCluster,
   reader: { read: async (read: WorkloadRead) => answer(read) },
 });
@@ -39,7 +39,7 @@ const crashing = answering(({ purpose, cluster, deployment }) =>
   purpose === "images"
     ? images(deployment.deploymentId.slice(2, 8))
     : {
-        cause: podCauseOf({ kind: "Deployment", namespace: "shop", name: "web" }, crashed, {
+        cause: findPodCause({ kind: "Deployment", namespace: "shop", name: "web" }, crashed, {
           cluster: cluster.name,
           hasSecretValues: false,
         }),

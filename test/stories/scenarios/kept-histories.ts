@@ -1,9 +1,9 @@
 import type { Seams } from "../../../simulator/simulation/seams.ts";
-import { historyName } from "../../../src/core/history/kept-history.ts";
-import { appsOf } from "../../../src/core/history/questions/apps.ts";
-import { findChanges } from "../../../src/core/history/questions/find-changes.ts";
-import { lackingIn } from "../../../src/core/history/questions/lacking.ts";
-import { whereaboutsIn } from "../../../src/core/history/questions/whereabouts.ts";
+import { toHistoryName } from "../../../src/core/history/stored-history.ts";
+import { buildGitRepoApps } from "../../../src/core/history/queries/apps.ts";
+import { findHistoryChanges } from "../../../src/core/history/queries/find-changes.ts";
+import { listStageGaps } from "../../../src/core/history/queries/stage-gaps.ts";
+import { locateChangeInStages } from "../../../src/core/history/queries/locate-change.ts";
 import type { PastRollout, RolloutHistory } from "../../../src/core/history/rollout-history.ts";
 import { fromHistoryObject, toHistoryObject } from "../../../src/kubernetes/rollout-history-object.ts";
 import type { HistoryStore } from "../../../src/ports/ports.ts";
@@ -54,20 +54,20 @@ export class KeptHistories {
     };
     return [...this.objects.keys()].sort().flatMap((key) => {
       const { history } = this.#read(key)!;
-      return [`${historyName(history)}: ${headOf(history, time)}`, ...history.rollouts.map((it) => `  ${lineOf(it, time)}`)];
+      return [`${toHistoryName(history)}: ${headOf(history, time)}`, ...history.rollouts.map((it) => `  ${lineOf(it, time)}`)];
     });
   }
 
   /** What `status --pull-request` says about each stage, and what `status` says that a stage lacks. */
   whereabouts(numbers: readonly string[]): readonly string[] {
     const histories = this.all;
-    const apps = appsOf(histories);
+    const apps = buildGitRepoApps(histories);
     const places = numbers.map((number) => {
-      const changes = findChanges(histories, { number: Number(number), repository: "" });
-      const found = changes.flatMap((change) => apps.flatMap((app) => whereaboutsIn(app, change)));
-      return `#${number}: ${joined(found.map((it) => `${historyName(it.stage.history)} ${it.doubt ?? it.state}`)) || "not known"}`;
+      const changes = findHistoryChanges(histories, { number: Number(number), repository: "" });
+      const found = changes.flatMap((change) => apps.flatMap((app) => locateChangeInStages(app, change)));
+      return `#${number}: ${joined(found.map((it) => `${toHistoryName(it.stage.history)} ${it.unknownReason ?? it.state}`)) || "not known"}`;
     });
-    const lacking = apps.flatMap(lackingIn).filter((it) => it.changes.length > 0);
+    const lacking = apps.flatMap(listStageGaps).filter((it) => it.changes.length > 0);
     return [
       ...places,
       ...lacking.map(
@@ -127,5 +127,5 @@ function joined(parts: readonly (string | false | undefined)[]): string {
 
 /** Two workspaces can each have a GitRepo of the same name. */
 function keyOf(place: Pick<RolloutHistory, "namespace" | "gitRepo" | "target">): string {
-  return `${historyName(place)} ${place.namespace}`;
+  return `${toHistoryName(place)} ${place.namespace}`;
 }

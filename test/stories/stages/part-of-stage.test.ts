@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { viewAt } from "../../../src/commands/board/view-at.ts";
-import { appsOf } from "../../../src/core/history/questions/apps.ts";
-import { nothingPresent } from "../../../src/core/history/questions/present.ts";
+import { buildViewForAddress } from "../../../src/commands/board/build-view.ts";
+import { buildGitRepoApps } from "../../../src/core/history/queries/apps.ts";
+import { emptyLiveStatus } from "../../../src/core/history/queries/live-status.ts";
 import { failsMs } from "../apps/on-call.ts";
 import { bundles, withoutBundle } from "../bundles/estate.ts";
 import { columnsOf } from "../../support/samples/ask-history.ts";
@@ -53,8 +53,8 @@ test.each([
     expect(columnsOf(it.status({ pullRequest }), "STAGE", "STATE").filter((row) => row.endsWith("| deployed"))).toEqual([
       "prod (mole) | deployed",
     ]);
-  const known = { apps: appsOf(it.stage.histories.all), present: nothingPresent, now: it.now() };
-  const page = viewAt({ app: "fleet-default/mail", commit: it.merges[0]!.sha }, known);
+  const known = { apps: buildGitRepoApps(it.stage.histories.all), present: emptyLiveStatus, now: it.now() };
+  const page = buildViewForAddress({ app: "fleet-default/mail", commit: it.merges[0]!.sha }, known);
   expect(JSON.stringify(page)).toContain('"stages":["prod (mole)"]');
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { viewAt } from "../../../src/commands/board/view-at.ts";
-import { appsOf } from "../../../src/core/history/questions/apps.ts";
-import { nothingPresent } from "../../../src/core/history/questions/present.ts";
+import { buildViewForAddress } from "../../../src/commands/board/build-view.ts";
+import { buildGitRepoApps } from "../../../src/core/history/queries/apps.ts";
+import { emptyLiveStatus } from "../../../src/core/history/queries/live-status.ts";
 import { apps, failsMs } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
 import { type World, chart, deploysMs, startWorld, tags } from "./world.ts";
@@ -12,7 +12,10 @@ const files = { ...apps("wiki"), ...chart("web", { dev: "1.0", test: "1.0", prod
 
 /** Each cell of an app's row on the board, as "prod failed 1.0". */
 function board(it: World, app: string): readonly string[] {
-  const view = viewAt({}, { apps: appsOf(it.stage.histories.all), present: nothingPresent, now: it.now() });
+  const view = buildViewForAddress(
+    {},
+    { apps: buildGitRepoApps(it.stage.histories.all), present: emptyLiveStatus, now: it.now() },
+  );
   const stages = view.kind === "board" ? view.apps.find(({ name }) => name === app)?.stages : undefined;
   return (stages ?? []).map(({ name, state, ownVersion }) => `${name} ${state} ${ownVersion?.version}`);
 }
@@ -152,8 +155,8 @@ test("an event about several apps says which of them it concerns in which stage"
 test("the link of a status, which names no stage, leads to the stage that the commit has changed", async () => {
   await using it = await startWorld({ files });
   const { sha } = await it.merge("Test", tags("web", { test: "1.1" }), deploysMs);
-  const known = { apps: appsOf(it.stage.histories.all), present: nothingPresent, now: it.now() };
-  const view = viewAt({ app: "fleet-default/house", commit: sha }, known);
-  expect(view).toEqual(viewAt({ app: "fleet-default/house", commit: sha, target: "test" }, known));
+  const known = { apps: buildGitRepoApps(it.stage.histories.all), present: emptyLiveStatus, now: it.now() };
+  const view = buildViewForAddress({ app: "fleet-default/house", commit: sha }, known);
+  expect(view).toEqual(buildViewForAddress({ app: "fleet-default/house", commit: sha, target: "test" }, known));
   expect(view.kind).toBe("rollout");
 });

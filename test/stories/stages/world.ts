@@ -1,6 +1,6 @@
 import { verdictOf } from "../../../simulator/world/comment-table.ts";
 import type { Files } from "../../../simulator/world/git-repository.ts";
-import { failingAppsIn } from "../../../src/core/reconcile/failing-apps.ts";
+import { getFailingApps } from "../../../src/core/reconcile/failing-apps.ts";
 import { plain, shipped, startOnCall } from "../apps/on-call.ts";
 import type { EstateOptions } from "../bundles/estate.ts";
 import { columnsOf } from "../../support/samples/ask-history.ts";
@@ -49,9 +49,10 @@ export async function startWorld({ when, ...options }: WorldOptions) {
     table: (app: string, ...titles: readonly string[]) => columnsOf(it.status({ name: app, view: { width: 200 } }), ...titles),
     /** The series of the gauge, as "pay prod true down". */
     series: () =>
-      failingAppsIn(it.stage.state)
+      getFailingApps(it.stage.state)
         .apps.map((one) => `${one.name} ${one.stage} ${one.isProduction} ${one.harm}`)
         .sort(),
-    seriesInFull: () => failingAppsIn(it.stage.state).apps.map(({ gitRepo: _gitRepo, clusters: _clusters, ...labels }) => labels),
+    seriesInFull: () =>
+      getFailingApps(it.stage.state).apps.map(({ gitRepo: _gitRepo, clusters: _clusters, ...labels }) => labels),
   };
 }

@@ -2,10 +2,10 @@ import type { Clock } from "../../../src/clock/clock.ts";
 import type { KubernetesClient } from "../../../src/kubernetes/client.ts";
 import type { KubernetesObject } from "../../../src/kubernetes/kubernetes-object.ts";
 import { Reflector, type ReflectorOptions, type ReflectorProblem } from "../../../src/kubernetes/reflector.ts";
-import { resourcePath } from "../../../src/kubernetes/resource-path.ts";
+import { toResourcePath } from "../../../src/kubernetes/resource-path.ts";
 import { resources } from "../../../src/kubernetes/resources.ts";
 
-export const bundlesPath = resourcePath(resources.bundles);
+export const bundlesPath = toResourcePath(resources.bundles);
 
 export interface Reflecting {
   readonly reflector: Reflector<string>;

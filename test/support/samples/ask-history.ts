@@ -1,8 +1,8 @@
-import { historyQuestion } from "../../../src/commands/history.ts";
-import { statusQuestion } from "../../../src/commands/status.ts";
-import { foundOf } from "../../../src/commands/terminal/answer-from-history.ts";
-import type { Answer, View } from "../../../src/commands/terminal/view.ts";
-import { type Present, nothingPresent } from "../../../src/core/history/questions/present.ts";
+import { historyHandler } from "../../../src/commands/history.ts";
+import { statusHandler } from "../../../src/commands/status.ts";
+import { lookUpHistories } from "../../../src/commands/terminal/history-command.ts";
+import type { CommandOutput, TerminalView } from "../../../src/commands/terminal/view.ts";
+import { type LiveStatus, emptyLiveStatus } from "../../../src/core/history/queries/live-status.ts";
 import type { RolloutHistory } from "../../../src/core/history/rollout-history.ts";
 import type { Settings } from "../../../src/settings/settings.ts";
 
@@ -14,26 +14,26 @@ export interface Asked {
   readonly repository?: string;
   readonly cluster?: string;
   readonly at?: string;
-  readonly present?: Present;
-  readonly view?: Partial<View>;
+  readonly present?: LiveStatus;
+  readonly view?: Partial<TerminalView>;
 }
 
 /** The answer of `status` or `history` about these histories, without a cluster to read them from. */
-export function askHistory(subcommand: "status" | "history", all: readonly RolloutHistory[], asked: Asked = {}): Answer {
-  const { name = "", pullRequest: number, cluster = "", at = "", present = nothingPresent } = asked;
+export function askHistory(subcommand: "status" | "history", all: readonly RolloutHistory[], asked: Asked = {}): CommandOutput {
+  const { name = "", pullRequest: number, cluster = "", at = "", present = emptyLiveStatus } = asked;
   const now = Math.max(...all.map((it) => it.current.sinceMs)) + 3_600_000;
   const view = { now, offsetAt: () => 0, width: Infinity, showsNamespaces: false, ...asked.view };
-  const askedPullRequest = number === undefined ? null : { number, repository: asked.repository ?? "" };
-  const settings = { askedPullRequest, askedCommit: null, askedCluster: cluster, askedTime: at } as Settings;
-  const question = { status: statusQuestion, history: historyQuestion }[subcommand](settings, view);
-  const found = { ...foundOf(all, { name, cluster, mayBeCluster: true }), present };
+  const queryPullRequest = number === undefined ? null : { number, repository: asked.repository ?? "" };
+  const settings = { queryPullRequest, queryCommit: null, queryCluster: cluster, queryTime: at } as Settings;
+  const question = { status: statusHandler, history: historyHandler }[subcommand](settings, view);
+  const found = { ...lookUpHistories(all, { name, cluster, mayBeCluster: true }), present };
   const answer = typeof question === "function" ? question(found) : question.message;
   if (typeof answer === "string") throw new Error(answer);
   return answer;
 }
 
 /** These columns of each row of an answer's table, joined by " | ". Empty cells and the notes below a row are left out. */
-export function columnsOf(answer: Answer, ...titles: readonly string[]): readonly string[] {
+export function columnsOf(answer: CommandOutput, ...titles: readonly string[]): readonly string[] {
   const [table = ""] = /^[A-Z ]+$(?:\n.+)*/m.exec(answer.text()) ?? [];
   const [head = "", ...rest] = table.split("\n");
   const starts = [...head.matchAll(/\S+/g)];

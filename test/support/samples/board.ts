@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import type { KubernetesObjects } from "../../../simulator/world/kubernetes-objects.ts";
-import { type Board, startBoard } from "../../../src/commands/board/start-board.ts";
+import { type RunningBoard, startBoard } from "../../../src/commands/board/start-board.ts";
 import type { RolloutHistory } from "../../../src/core/history/rollout-history.ts";
 import { toHistoryObject } from "../../../src/kubernetes/rollout-history-object.ts";
 import type { Settings } from "../../../src/settings/settings.ts";
@@ -45,7 +45,7 @@ export function writeFleetCounts(objects: KubernetesObjects, histories: readonly
 export async function startSampleBoard(
   kubeconfigText: string,
   fields: Partial<Settings> = {},
-): Promise<Board & { warnings: string[] }> {
+): Promise<RunningBoard & { warnings: string[] }> {
   const folder = await mkdtemp(join(tmpdir(), "signalman-board-"));
   const kubeconfig = join(folder, "kubeconfig");
   await writeFile(kubeconfig, kubeconfigText);

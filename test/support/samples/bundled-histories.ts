@@ -1,5 +1,5 @@
-import { shortNaming } from "../../../src/core/app/folder.ts";
-import { bundleNameOf } from "../../../src/core/fleet/bundle-name.ts";
+import { createNameShortener } from "../../../src/core/app/folder.ts";
+import { computeBundleName } from "../../../src/core/fleet/bundle-name.ts";
 import type { BundleNames } from "../../../src/core/message/history/bundles-report.ts";
 import type { BundleHistory, RolloutHistory } from "../../../src/core/history/rollout-history.ts";
 import { sampleHistory, samplePastRollout } from "./rollout-history.ts";
@@ -26,8 +26,8 @@ export function bundledHistory(
     const known = { versions: [{ kind: "image", name: folder.split("/").at(-1)!, version }] as const, lastChange };
     const rollouts = [{ ...plain, ...known, pullRequests: [pullRequest] }];
     const running = { ...sampleHistory({ rollouts }).running!, ...known, commit: whole.current.commit };
-    const name = bundleNameOf(gitRepo, folder);
-    const shortName = shortNaming({ name: gitRepo, paths: whole.paths ?? [] })(name);
+    const name = computeBundleName(gitRepo, folder);
+    const shortName = createNameShortener({ name: gitRepo, paths: whole.paths ?? [] })(name);
     return {
       bundle: { name, shortName, ...names },
       knownSinceMs: 0,

@@ -1,5 +1,5 @@
-import { gitRepoOf } from "../../../src/core/history/questions/apps.ts";
-import type { Present } from "../../../src/core/history/questions/present.ts";
+import { getSourceKey } from "../../../src/core/history/queries/apps.ts";
+import type { LiveStatus } from "../../../src/core/history/queries/live-status.ts";
 import type { PastRollout, RolloutHistory, RolloutOutcome, Version } from "../../../src/core/history/rollout-history.ts";
 import { sampleCommit, sampleHistory, samplePastRollout, samplePullRequest } from "./rollout-history.ts";
 
@@ -72,8 +72,8 @@ export function busyWeeks(now: number, planned = plans): readonly RolloutHistory
 }
 
 /** What Fleet would count for these histories: a cluster is ready unless it is behind, or deploying. */
-export function sampleFleetCounts(histories: readonly RolloutHistory[]): Present["counts"] {
-  const counts = [...Map.groupBy(histories, gitRepoOf)].map(([place, targets]) => {
+export function sampleFleetCounts(histories: readonly RolloutHistory[]): LiveStatus["counts"] {
+  const counts = [...Map.groupBy(histories, getSourceKey)].map(([place, targets]) => {
     const states = targets.flatMap(({ namespace, current, clusters: own = [] }) =>
       own.map((it) => [`${namespace}/${it.name}`, it.isBehind !== true && current.state !== "deploying"] as const),
     );

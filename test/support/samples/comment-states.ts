@@ -1,7 +1,7 @@
-import { type CommentRow, waitingDetail } from "../../../src/core/message/comment/comment-row.ts";
+import { type CommentRow, toWaitingDetail } from "../../../src/core/message/comment/comment-row.ts";
 import type { NamedApp } from "../../../src/core/verdict/bundles/named-apps.ts";
 import { sampleRow } from "./comment-row.ts";
-import type { StandingFailure } from "../../../src/core/message/sentences/standing-failure.ts";
+import type { PreexistingFailureInfo } from "../../../src/core/message/sentences/preexisting-failure.ts";
 
 const { commit } = sampleRow();
 const other = "1d0c3e2f4a6b8c0d2e4f6a8b0c2d4e6f8a0b2c4d";
@@ -34,12 +34,12 @@ export function failedRow(target: string, minute = "03"): CommentRow {
 }
 
 const ofGitRepo = (name: string, fields: Partial<CommentRow> = {}) => sampleRow({ gitRepo: `fleet-default/${name}`, ...fields });
-const cartDev = ofGitRepo("cart-dev", { whole: { name: "cart", stage: "dev" } });
+const cartDev = ofGitRepo("cart-dev", { gitRepoApp: { name: "cart", stage: "dev" } });
 const prod = (fields: Partial<CommentRow>) => [stageRow("prod", { changes: undefined, ...fields })];
 const [dev, test] = [stageRow("dev"), stageRow("test")];
-const waiting = { state: "inProgress", ready: 0, detail: waitingDetail({ opening: "0/3 clusters ready, 3 paused" }) } as const;
+const waiting = { state: "inProgress", ready: 0, detail: toWaitingDetail({ prefix: "0/3 clusters ready, 3 paused" }) } as const;
 /** A failure that began at 12:03, and not with the row's commit. */
-export const standing = (change: StandingFailure["change"]) =>
+export const standing = (change: PreexistingFailureInfo["change"]) =>
   ({ kind: "standing", change, sinceMs: Date.UTC(2026, 10, 22, 12, 3), beganLater: true }) as const;
 const drift = { state: "failed", isDrift: true, ready: 2, failed: 1, failedNames: ["oslo"] } as const;
 const yaml =
@@ -105,7 +105,7 @@ export const commentStates: Readonly<Record<string, readonly CommentRow[]>> = {
   "⏳ The removal of cart is deploying to prod": prod({ ...of({ name: "cart", isRemoved: true }), state: "inProgress" }),
   "✅ shop 1.4 (set in values) is deployed to prod": prod(of({ name: "shop", version: "1.4", isSetInValues: true })),
   "✅ shop is deployed to prod, after #7": prod({ by: "#7", commit: other }),
-  "✅ shop 2.4.1 was deployed to prod; later changed by #9": prod({ remarks: { changedSince: "#9" } }),
+  "✅ shop 2.4.1 was deployed to prod; later changed by #9": prod({ notes: { changedSince: "#9" } }),
   "⚠️ shop 2.4.1 is crashing in prod": [dev, ...prod({ ...waiting, podFault: "crash" })],
   "⚠️ shop 2.4.1 has an image pull error in prod": prod({ ...waiting, podFault: "image" }),
   "✅ web is deployed to 3 clusters": [
@@ -118,7 +118,7 @@ export const commentStates: Readonly<Record<string, readonly CommentRow[]>> = {
   "↪️ This change to shop was superseded in prod by #2; shop 2.4.1 is deployed": prod({
     state: "replaced",
     by: "#2",
-    remarks: { isSuperseded: true },
+    notes: { isSuperseded: true },
   }),
   "↪️ Part of this change to shop was superseded in prod by #2; shop 2.4.1 is deployed": prod({ state: "replaced", by: "#2" }),
   "⚠️ This change to shop is not confirmed in prod": prod({ state: "unconfirmed" }),

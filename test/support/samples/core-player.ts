@@ -1,12 +1,12 @@
 import { newCoreState } from "../../../src/core/state/core-state.ts";
 import type { NotificationReport, NotificationWarning } from "../../../src/core/state/core-effect.ts";
 import type { DeliveryDocument } from "../../../src/core/delivery/stream/delivery-document.ts";
-import type { Note, Send } from "../../../src/core/delivery/stream/effect.ts";
-import type { Outcome } from "../../../src/core/delivery/stream/outcome.ts";
-import type { InquiryAnswer } from "../../../src/core/git/inquiry-answer.ts";
-import type { Inquiry } from "../../../src/core/git/inquiry.ts";
-import { anyRepository } from "../../../src/core/notification/resolving/repository-policy.ts";
-import { type CoreInput, dueMs, step } from "../../../src/core/step.ts";
+import type { DeliveryNote, Send } from "../../../src/core/delivery/stream/effect.ts";
+import type { SendOutcome } from "../../../src/core/delivery/stream/outcome.ts";
+import type { GitQueryResult } from "../../../src/core/git/query-result.ts";
+import type { GitQuery } from "../../../src/core/git/query.ts";
+import { allowAnyRepository } from "../../../src/core/notification/resolving/repository-policy.ts";
+import { type CoreInput, getNextStepMs, step } from "../../../src/core/step.ts";
 import { noOthers } from "./rollout-inputs.ts";
 import type { SecretNeed } from "../../../src/core/state/secret-needs.ts";
 import type { SecretCheck } from "../../../src/core/state/secret-checks.ts";
@@ -16,14 +16,14 @@ const watching: CoreInput = { kind: "watched", span: { fromMs: 0, untilMs: Infin
 
 export class CorePlayer {
   /** It counts from the next `restart`. */
-  policy = anyRepository;
+  policy = allowAnyRepository;
   /** Set it to look ahead, from the next `restart` on. It answers each check of Secrets. */
   checkSecrets: ((need: SecretNeed) => SecretCheck) | null = null;
   isOwnHost = (host: string) => host !== "dev.azure.com";
   state = this.#newState();
   /** The URLs of sent webhooks, with their GitRepos. */
   readonly sent: { readonly url: string; readonly gitRepo: string }[] = [];
-  readonly notes: Note[] = [];
+  readonly notes: DeliveryNote[] = [];
   /** The stored Deliveries, by name. */
   readonly documents = new Map<string, DeliveryDocument>();
   /** The error with which saves fail; "" if they succeed. */
@@ -35,8 +35,8 @@ export class CorePlayer {
   /** The head of every branch; "" if the host does not say. */
   head = "";
   /** Answers the other questions to the git host. */
-  answer: (inquiry: Inquiry) => InquiryAnswer = () => ({ kind: "noRepository", reason: "" });
-  outcome: Outcome | ((send: Send) => Outcome) = { kind: "delivered" };
+  answer: (inquiry: GitQuery) => GitQueryResult = () => ({ kind: "noRepository", reason: "" });
+  outcome: SendOutcome | ((send: Send) => SendOutcome) = { kind: "delivered" };
   now = Date.UTC(2026, 10, 23, 12);
 
   /** Starts the core with these inputs. */
@@ -73,7 +73,7 @@ export class CorePlayer {
       if (effect.kind === "ask") {
         const isKnown = effect.inquiry.kind === "branchHead" && this.head !== "";
         const answer = isKnown ? ({ kind: "head", sha: this.head } as const) : this.answer(effect.inquiry);
-        return [{ kind: "answered", inquiry: effect.inquiry, askedMs: this.now, answer }];
+        return [{ kind: "answered", query: effect.inquiry, requestedMs: this.now, answer }];
       }
       if (effect.kind === "checkSecrets") return [this.#checked(effect.needs)];
       if (effect.kind !== "send") return noOthers(effect);
@@ -92,7 +92,7 @@ export class CorePlayer {
     let next = inputs;
     for (const endMs = this.now + ms; this.now < endMs;) {
       next = this.turn(...next);
-      if (next.length === 0) this.now = Math.max(this.now + 1, Math.min(endMs, dueMs(this.state)));
+      if (next.length === 0) this.now = Math.max(this.now + 1, Math.min(endMs, getNextStepMs(this.state)));
     }
   }
 
@@ -108,7 +108,7 @@ export class CorePlayer {
       shard: "",
       repositoryPolicy: this.policy,
       isOwnHost: this.isOwnHost,
-      looksAhead: this.checkSecrets !== null,
+      runsPreflight: this.checkSecrets !== null,
     });
   }
 }

@@ -1,5 +1,5 @@
 import { bundleDeployment, cluster, notification, shaOf } from "../../../bench/rollout-objects.ts";
-import { type CoreInput, dueMs } from "../../../src/core/step.ts";
+import { type CoreInput, getNextStepMs } from "../../../src/core/step.ts";
 import { CorePlayer } from "./core-player.ts";
 import { modifiedRollout, put } from "./rollout-inputs.ts";
 
@@ -44,9 +44,9 @@ export class DeadReceiver extends CorePlayer {
 
   override turn(...inputs: CoreInput[]): CoreInput[] {
     return super.turn(...inputs).map((it) => {
-      if (it.kind === "answered" && it.inquiry.kind === "relation") return { ...it, answer: ahead };
-      if (it.kind === "answered" && it.inquiry.kind === "pullRequests")
-        return { ...it, answer: { kind: "pullRequests", landings: [], root: it.inquiry.base, commits: [] } };
+      if (it.kind === "answered" && it.query.kind === "relation") return { ...it, answer: ahead };
+      if (it.kind === "answered" && it.query.kind === "pullRequests")
+        return { ...it, answer: { kind: "pullRequests", landings: [], root: it.query.base, commits: [] } };
       return it.kind === "sent" && !this.isBack && it.stream.includes("/dead:") ? { ...it, outcome: refused } : it;
     });
   }
@@ -61,7 +61,7 @@ export class DeadReceiver extends CorePlayer {
       for (const stage of stages) {
         let inputs = objectsOf("busy", this.#version, stage);
         // Like the engine, ask for the next due time after every step.
-        while (dueMs(this.state) <= this.now || inputs.length > 0) inputs = this.turn(...inputs);
+        while (getNextStepMs(this.state) <= this.now || inputs.length > 0) inputs = this.turn(...inputs);
       }
     }
     return this.sent.filter((it) => it.url === urlOf("live")).length;

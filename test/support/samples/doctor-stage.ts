@@ -7,8 +7,8 @@ import { type Stage, bundle, bundleDeployment, cluster, gitRepo, shaOf } from ".
 import { type KubernetesApi, startKubernetesApi } from "../../../simulator/faces/kubernetes-api.ts";
 import { type KubernetesKind, allKinds, kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../../simulator/world/kubernetes-objects.ts";
-import { doctor } from "../../../src/commands/doctor.ts";
-import type { Finding } from "../../../src/commands/doctor/finding.ts";
+import { doctorCommand } from "../../../src/commands/doctor.ts";
+import type { DoctorFinding } from "../../../src/commands/doctor/finding.ts";
 import { type Ran, runCommand } from "../../repository/docs/run-command.ts";
 import { readmeInstall } from "./readme-install.ts";
 
@@ -142,13 +142,16 @@ export class DoctorStage {
   }
 
   doctor(...args: readonly string[]): Promise<Ran> {
-    return runCommand(doctor, args, "", { KUBECONFIG: this.kubeconfig });
+    return runCommand(doctorCommand, args, "", { KUBECONFIG: this.kubeconfig });
   }
 
   /** The exit code, and the findings apart from the warning that nothing pages. */
-  async findings(...args: readonly string[]): Promise<{ exitCode: number; findings: readonly Finding[] }> {
+  async findings(...args: readonly string[]): Promise<{ exitCode: number; findings: readonly DoctorFinding[] }> {
     const { exitCode, stdout } = await this.doctor("-o", "json", ...args);
-    return { exitCode, findings: (JSON.parse(stdout) as { findings: Finding[] }).findings.filter((it) => it.code !== "NoPager") };
+    return {
+      exitCode,
+      findings: (JSON.parse(stdout) as { findings: DoctorFinding[] }).findings.filter((it) => it.code !== "NoPager"),
+    };
   }
 
   async start(folder: string): Promise<this> {

@@ -2,11 +2,11 @@ import { bundle, bundleDeployment, cluster, gitRepo, job, shaOf } from "../../..
 import { Inventory } from "../../../src/core/fleet/inventory.ts";
 import type { BundleDeploymentRecord, FleetRecord } from "../../../src/core/fleet/record.ts";
 import { timingDefaults } from "../../../src/core/notification/resolving/defaults.ts";
-import { judge } from "../../../src/core/verdict/judge.ts";
+import { evaluateRollout } from "../../../src/core/verdict/evaluate.ts";
 import type { Rollout } from "../../../src/core/verdict/rollout.ts";
-import type { JudgingSettings } from "../../../src/core/verdict/scope.ts";
-import { restoreMemory, storeMemory } from "../../../src/core/verdict/tracking/stored-memory.ts";
-import { answerBranchHead, newMemory, track } from "../../../src/core/verdict/tracking/track.ts";
+import type { EvaluationSettings } from "../../../src/core/verdict/scope.ts";
+import { restoreMemory, serializeMemory } from "../../../src/core/verdict/tracking/stored-memory.ts";
+import { recordBranchHead, newMemory, updateMemory } from "../../../src/core/verdict/tracking/track.ts";
 import { put } from "./rollout-inputs.ts";
 import { errorOf } from "./fleet-errors.ts";
 
@@ -20,11 +20,11 @@ export class JudgedFleet {
   readonly silent = new Set<string>();
   readonly #inventory = new Inventory();
   readonly #fields = new Map<string, Fields>();
-  readonly #standards: JudgingSettings;
+  readonly #standards: EvaluationSettings;
   #memory = newMemory();
   #commit = "";
 
-  constructor(count: number, standards: Partial<JudgingSettings> = {}) {
+  constructor(count: number, standards: Partial<EvaluationSettings> = {}) {
     this.clusters = Array.from({ length: count }, (_, index) => `c${index}`);
     this.#standards = { timing: timingDefaults, modified: "failure", ...standards };
     this.push("first", this.clusters);
@@ -70,7 +70,7 @@ export class JudgedFleet {
 
   /** Shows the changes so far, and lets time pass without a verdict. */
   tick(ms: number): void {
-    track(this.#memory, this.#view, this.now);
+    updateMemory(this.#memory, this.#view, this.now);
     this.now += ms;
   }
 
@@ -78,16 +78,16 @@ export class JudgedFleet {
     this.tick(ms);
     for (const it of this.clusters) if (!this.silent.has(it)) this.#put(cluster(it), it, { lastSeenMs: this.now });
     this.tick(0);
-    return judge({ view: this.#view, memory: this.#memory, ...this.#standards }, this.now).rollout;
+    return evaluateRollout({ view: this.#view, memory: this.#memory, ...this.#standards }, this.now).rollout;
   }
 
   /** The git host names another commit as the head of the branch. */
   moveBranch(): void {
-    answerBranchHead(this.#memory, { sha: shaOf("newer"), askedMs: this.now });
+    recordBranchHead(this.#memory, { sha: shaOf("newer"), requestedMs: this.now });
   }
 
   restart(): void {
-    this.#memory = restoreMemory(storeMemory(this.#memory).text)!;
+    this.#memory = restoreMemory(serializeMemory(this.#memory).text)!;
   }
 
   get #view() {

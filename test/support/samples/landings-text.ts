@@ -1,9 +1,9 @@
-import { type Landing, withCarried } from "../../../src/core/git/landing.ts";
+import { type Landing, flattenLandings } from "../../../src/core/git/landing.ts";
 import { emptyLedger } from "../../../src/core/pull-requests/ledger.ts";
-import { moved } from "../../../src/core/pull-requests/move.ts";
-import type { HostAnswer } from "../../../src/ports/ports.ts";
+import { advanceLedger } from "../../../src/core/pull-requests/advance-ledger.ts";
+import type { HostQueryResult } from "../../../src/ports/ports.ts";
 
-export function landingsIn(answer: HostAnswer<"pullRequests">): readonly Landing[] {
+export function landingsIn(answer: HostQueryResult<"pullRequests">): readonly Landing[] {
   if (answer.kind !== "pullRequests") throw new Error(`the answer is ${JSON.stringify(answer)}`);
   return answer.landings;
 }
@@ -23,8 +23,9 @@ export function pathsOf({ files }: Landing): readonly string[] | null {
 /** What a ledger finds left of each pull request after the landings, by title: "whole", or "undone by undo". */
 export function leftAfter(landings: readonly Landing[]): Readonly<Record<string, string>> {
   const move = { to: { commit: "head", ms: 0, ready: 0, total: 0 }, gained: landings, lost: [], isExact: true };
-  const { entries } = moved(emptyLedger, move, { place: () => "inside", numberPrefix: "#" });
-  const titleOf = (name: string) => withCarried(landings).find((it) => `#${it.pullRequest?.number}` === name)?.pullRequest?.title;
+  const { entries } = advanceLedger(emptyLedger, move, { locate: () => "inside", numberPrefix: "#" });
+  const titleOf = (name: string) =>
+    flattenLandings(landings).find((it) => `#${it.pullRequest?.number}` === name)?.pullRequest?.title;
   const left = entries.flatMap(({ pullRequest, content, changedBy = "" }) => {
     const text = content === "undone" ? `undone by ${titleOf(changedBy) ?? "a push"}` : content;
     return pullRequest === undefined ? [] : [[pullRequest.title, text] as const];

@@ -1,14 +1,14 @@
-import type { Knowledge } from "../../../src/core/state/knowledge.ts";
-import { type Landing, changedFileOf } from "../../../src/core/git/landing.ts";
+import type { CommitGraph } from "../../../src/core/state/commit-graph.ts";
+import { type Landing, parseChangedFile } from "../../../src/core/git/landing.ts";
 import type { PullRequest } from "../../../src/core/git/relation.ts";
 import type { Entry } from "../../../src/core/pull-requests/entry.ts";
 import type { EntryState } from "../../../src/core/pull-requests/entry-state.ts";
 
-type OfLandings = Pick<Knowledge, "landings" | "pullRequest">;
+type OfLandings = Pick<CommitGraph, "landings" | "pullRequest">;
 
 /** A pull request that adds a line of its own. */
 export function sampleLanding(pullRequest: PullRequest): Landing {
-  const file = changedFileOf({ path: "web/values.yaml", oldPath: "web/values.yaml", patch: `+change ${pullRequest.number}` });
+  const file = parseChangedFile({ path: "web/values.yaml", oldPath: "web/values.yaml", patch: `+change ${pullRequest.number}` });
   return { commit: pullRequest.mergeCommit, pullRequest, files: [file], carries: [] };
 }
 
@@ -34,12 +34,12 @@ export function sampleEntry(number: number, state: Partial<EntryState>, fields: 
     commit: "c3",
     hashes: "",
     content: "whole",
-    place: "inside",
+    location: "inside",
     impact: "own",
-    cameWith: "c4",
+    introducedBy: "c4",
     version: 2,
     details: {},
-    state: { word: "deployed", commit: "c4", ms: 0, ready: 3, total: 3, ...state },
+    state: { status: "deployed", commit: "c4", ms: 0, ready: 3, total: 3, ...state },
     ...fields,
   };
 }

@@ -1,7 +1,7 @@
 import { parse } from "yaml";
 import { bundle, bundleDeployment, cluster, gitRepo, job, shaOf } from "../../../bench/rollout-objects.ts";
 import type { FleetRecord } from "../../../src/core/fleet/record.ts";
-import { secretsOf } from "../../../src/core/state/secret-needs.ts";
+import { listNeededSecrets } from "../../../src/core/state/secret-needs.ts";
 import type { NotificationReport } from "../../../src/core/state/core-effect.ts";
 import type { CoreInput } from "../../../src/core/step.ts";
 import { CorePlayer } from "./core-player.ts";
@@ -18,7 +18,7 @@ export class LookingAhead extends CorePlayer {
   constructor() {
     super();
     this.checkSecrets = (need) => {
-      const names = secretsOf(need).map((it) => `${it.namespace}/${it.name}`);
+      const names = listNeededSecrets(need).map((it) => `${it.namespace}/${it.name}`);
       this.reads.push(...names);
       if (this.isServerDown) return { kind: "unknown", reason: "no answer." };
       const absent = names.find((it) => !this.secrets.has(it));

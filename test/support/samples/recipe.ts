@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import type { WrittenDestination } from "../../../src/core/notification/schema/written-destination.ts";
-import type { WrittenWebhook } from "../../../src/core/notification/schema/webhook-schema.ts";
+import type { DestinationSpec } from "../../../src/core/notification/schema/destination-spec.ts";
+import type { WebhookSpec } from "../../../src/core/notification/schema/webhook-schema.ts";
 
-type Destination = WrittenDestination & { readonly webhook: WrittenWebhook };
+type Destination = DestinationSpec & { readonly webhook: WebhookSpec };
 
 export interface RecipeSpec {
   readonly destinations: readonly [Destination];

@@ -1,5 +1,5 @@
 import { bundle, bundleDeployment, gitRepo, job, type Rollout } from "../../../bench/rollout-objects.ts";
-import { project } from "../../../src/core/fleet/project.ts";
+import { projectObject } from "../../../src/core/fleet/project.ts";
 import type { FleetRecord } from "../../../src/core/fleet/record.ts";
 import type { CoreEffect } from "../../../src/core/state/core-effect.ts";
 import type { CoreInput } from "../../../src/core/step.ts";
@@ -16,7 +16,7 @@ export function put(
   uid: string,
   fields: Partial<FleetRecord> = {},
 ): CoreInput[] {
-  const record = project({ ...object, metadata: { ...object.metadata, uid, generation: 1 } });
+  const record = projectObject({ ...object, metadata: { ...object.metadata, uid, generation: 1 } });
   return record === null ? [] : [{ kind: "fleet", change: { kind: "put", record: { ...record, ...fields } as FleetRecord } }];
 }
 

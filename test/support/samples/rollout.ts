@@ -1,7 +1,7 @@
 import type { GitRepoRecord } from "../../../src/core/fleet/record.ts";
 import { hostKinds } from "../../../src/core/destination/kinds.ts";
 import type { DestinationConfig, EventType, Rule } from "../../../src/core/notification/rule.ts";
-import { undivided } from "../../../src/core/notification/resolving/target-set.ts";
+import { buildSingleTargetSet } from "../../../src/core/notification/resolving/target-set.ts";
 import type { ClusterCounts, Rollout, RolloutPhase } from "../../../src/core/verdict/rollout.ts";
 import { sampleCommitStatus } from "./commit-status.ts";
 import { sampleWebhook } from "./webhook.ts";
@@ -104,7 +104,7 @@ export function sampleRule(type: DestinationConfig["type"], fields: Partial<Rule
     creationMs: 0,
     destination: type,
     target: "",
-    targets: undivided(standards),
+    targets: buildSingleTargetSet(standards),
     events: new Set(defaults[type]),
     when: null,
     unchanged: "report",

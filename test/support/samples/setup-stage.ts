@@ -7,7 +7,7 @@ import { type GitHubUnderTest, gitHubUnderTest } from "../../../simulator/faces/
 import { type KubernetesApi, startKubernetesApi } from "../../../simulator/faces/kubernetes-api.ts";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../../simulator/world/kubernetes-objects.ts";
-import { setup } from "../../../src/commands/setup.ts";
+import { setupCommand } from "../../../src/commands/setup.ts";
 import { Terminal } from "./setup-terminal.ts";
 
 export let github: GitHubUnderTest;
@@ -37,7 +37,7 @@ export function startSetup(...flags: readonly string[]) {
   const [terminal, stop] = [new Terminal(), new AbortController()];
   const args = ["--port=0", ...flags];
   const env = { GITHUB_API_URL: github.url, KUBECONFIG: join(folder, "kubeconfig") };
-  const exitCode = setup({ args, env, stdin: Readable.from([]), stdout: terminal, stderr: terminal, signal: stop.signal });
+  const exitCode = setupCommand({ args, env, stdin: Readable.from([]), stdout: terminal, stderr: terminal, signal: stop.signal });
   return { terminal, exitCode, stop };
 }
 

@@ -4,10 +4,10 @@ import type { CoreEffect } from "../../../src/core/state/core-effect.ts";
 import { newCoreState } from "../../../src/core/state/core-state.ts";
 import type { DeliveryDocument } from "../../../src/core/delivery/stream/delivery-document.ts";
 import type { GitRepoRecord } from "../../../src/core/fleet/record.ts";
-import { project } from "../../../src/core/fleet/project.ts";
-import { forShard } from "../../../src/core/fleet/for-shard.ts";
-import { anyRepository } from "../../../src/core/notification/resolving/repository-policy.ts";
-import { type CoreInput, dueMs, step } from "../../../src/core/step.ts";
+import { projectObject } from "../../../src/core/fleet/project.ts";
+import { filterByShard } from "../../../src/core/fleet/filter-by-shard.ts";
+import { allowAnyRepository } from "../../../src/core/notification/resolving/repository-policy.ts";
+import { type CoreInput, getNextStepMs, step } from "../../../src/core/step.ts";
 
 const startMs = Date.UTC(2026, 10, 23, 12);
 const events = ["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRemoved", "GitRepoRolledBack", "GitRepoDegraded"];
@@ -44,7 +44,7 @@ export class ShardedCluster {
   /** The GitRepo shows a commit; its Job brings its bundles into the shard that it has now. */
   deploy(commit: string, name = "shop"): void {
     const it = { gitRepo: name, commit: shaOf(commit), repo: `https://git.example.com/acme/${name}.git`, clusters: ["c0"] };
-    const record = project({ ...gitRepo(it), metadata: { ...gitRepo(it).metadata, uid: name, generation: 1 } });
+    const record = projectObject({ ...gitRepo(it), metadata: { ...gitRepo(it).metadata, uid: name, generation: 1 } });
     if (record?.kind !== "GitRepo") throw new Error("no GitRepo");
     const shard = this.#shown.get(name)?.shard ?? "";
     const inputs = [
@@ -95,15 +95,15 @@ class Shard {
   constructor(world: ShardedCluster, name: string) {
     this.name = name;
     this.#cluster = world;
-    this.#state = newCoreState({ shard: name, repositoryPolicy: anyRepository });
+    this.#state = newCoreState({ shard: name, repositoryPolicy: allowAnyRepository });
   }
 
   get dueMs(): number {
-    return dueMs(this.#state);
+    return getNextStepMs(this.#state);
   }
 
   see(record: GitRepoRecord): void {
-    this.feed({ kind: "fleet", change: forShard({ kind: "put", record }, this.name) });
+    this.feed({ kind: "fleet", change: filterByShard({ kind: "put", record }, this.name) });
   }
 
   answer(): void {
@@ -144,7 +144,12 @@ class Shard {
       }
       case "ask":
         return [
-          { kind: "answered", inquiry: effect.inquiry, askedMs: this.#cluster.now, answer: { kind: "noRepository", reason: "" } },
+          {
+            kind: "answered",
+            query: effect.inquiry,
+            requestedMs: this.#cluster.now,
+            answer: { kind: "noRepository", reason: "" },
+          },
         ];
       case "note":
         if (effect.note.kind === "handover") this.notes.push(effect.note.outcome);

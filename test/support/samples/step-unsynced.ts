@@ -1,9 +1,9 @@
-import { applyChanges } from "../../../src/core/active-rules/change-notifications.ts";
+import { applyNotificationChanges } from "../../../src/core/active-rules/change-notifications.ts";
 import type { CoreState } from "../../../src/core/state/core-state.ts";
 import { type CoreInput, step } from "../../../src/core/step.ts";
 
 /** Takes inputs and resolves the rules, in a core that is not synced and therefore judges nothing. */
 export function stepUnsynced(state: CoreState, inputs: readonly CoreInput[], now: number): void {
   step(state, inputs, now);
-  applyChanges(state, now);
+  applyNotificationChanges(state, now);
 }

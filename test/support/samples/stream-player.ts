@@ -1,10 +1,10 @@
 import { withoutLandings } from "./landings.ts";
 import type { DeliveryDocument } from "../../../src/core/delivery/stream/delivery-document.ts";
-import { consider } from "../../../src/core/reports/commits/consider.ts";
+import { reconcileStream } from "../../../src/core/reports/commits/reconcile-stream.ts";
 import type { Send } from "../../../src/core/delivery/stream/effect.ts";
-import type { Outcome } from "../../../src/core/delivery/stream/outcome.ts";
-import type { Knowledge } from "../../../src/core/state/knowledge.ts";
-import { setFinalRule, orphan } from "../../../src/core/reports/commits/orphan.ts";
+import type { SendOutcome } from "../../../src/core/delivery/stream/outcome.ts";
+import type { CommitGraph } from "../../../src/core/state/commit-graph.ts";
+import { setFinalRule, orphanStream } from "../../../src/core/reports/commits/orphan.ts";
 import { newDeliveryState } from "../../../src/core/delivery/stream/state.ts";
 import { step } from "./step-delivery.ts";
 import type { DeliveryInput } from "../../../src/core/delivery/step.ts";
@@ -13,10 +13,10 @@ import type { Rollout } from "../../../src/core/verdict/rollout.ts";
 import { sampleRule } from "./rollout.ts";
 
 /** Knowledge of a history in which every commit descends from the one before. */
-export const ahead: Knowledge = { relation: () => "ahead", ...withoutLandings };
+export const ahead: CommitGraph = { relation: () => "ahead", ...withoutLandings };
 
 /** Drives one stream. Saves succeed at once (or fail, after `store(false)`), and the test handles the sends. */
-export function streamPlayer(type: DestinationConfig["type"], knowledge: Knowledge = ahead) {
+export function streamPlayer(type: DestinationConfig["type"], graph: CommitGraph = ahead) {
   let rule = sampleRule(type);
   let state = newDeliveryState("");
   const stored = new Map<string, DeliveryDocument>();
@@ -33,15 +33,15 @@ export function streamPlayer(type: DestinationConfig["type"], knowledge: Knowled
     });
   const look = (rollout: Rollout): Send[] => {
     now += 60_000;
-    state.toJudge.delete(rollout.gitRepo.uid);
-    consider(state, { rule, rollout, memory: "", knowledge }, now);
+    state.toEvaluate.delete(rollout.gitRepo.uid);
+    reconcileStream(state, { rule, rollout, memory: "", graph }, now);
     return feed(null);
   };
   return {
     look,
     state: () => state,
     now: () => now,
-    answer: (stream: string, outcome: Outcome = { kind: "delivered" }) => feed({ kind: "sent", stream, outcome }),
+    answer: (stream: string, outcome: SendOutcome = { kind: "delivered" }) => feed({ kind: "sent", stream, outcome }),
     /** Writes what is due, such as an acknowledgement. */
     save: () => feed(null),
     crash: () => {
@@ -59,7 +59,7 @@ export function streamPlayer(type: DestinationConfig["type"], knowledge: Knowled
     },
     orphan: (reason: "muted" | "unreported") => {
       now += 60_000;
-      for (const stream of state.streams.values()) orphan(state, { stream, reason }, now);
+      for (const stream of state.streams.values()) orphanStream(state, { stream, reason }, now);
       return feed(null);
     },
     /** The GitRepo is deleted; `left`: the rule as the Notification has it then. */
@@ -67,7 +67,7 @@ export function streamPlayer(type: DestinationConfig["type"], knowledge: Knowled
       now += 60_000;
       for (const stream of state.streams.values()) {
         setFinalRule(left, stream);
-        orphan(state, { stream, reason: "removed" }, now);
+        orphanStream(state, { stream, reason: "removed" }, now);
       }
       return feed(null);
     },

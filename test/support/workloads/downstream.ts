@@ -58,14 +58,14 @@ export class Downstream {
       const [namespace = "", , name = ""] = path.split("/").slice(-3);
       return objects.find("BundleDeployment", { namespace, name }) as KubernetesObject;
     };
-    const clientOf = async ({ cluster: { name } }: WorkloadRead) =>
+    const getClient = async ({ cluster: { name } }: WorkloadRead) =>
       clientWith((namespace) => {
         this.requested.push(name);
         if (this.refusing.includes(name)) throw new KubernetesError({ status: 403, reason: "Forbidden", message: "forbidden" });
         return this.objects ?? downstreamObjects(fleet, name, namespace);
       });
     this.access = access;
-    this.reader = new WorkloadReader({ management: { get }, clientOf, clock });
+    this.reader = new WorkloadReader({ management: { get }, getClient, clock });
   }
 
   /** A virtual clock stands still during an effect. So a read that hangs is one that the core never hears of again. */

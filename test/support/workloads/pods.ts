@@ -1,4 +1,4 @@
-import { podCauseOf } from "../../../src/core/workloads/pod-cause.ts";
+import { findPodCause } from "../../../src/core/workloads/pod-cause.ts";
 import { marker } from "./cases.ts";
 
 export const image = "registry.example.test/acme/shop:3.1";
@@ -23,6 +23,6 @@ export const waitingFor = (reason: string, message?: string) => ({ state: { wait
 
 /** `kind | text`, without the cluster and the hint. It is the cause of a Job, because a Job's failed Pods count too. */
 export function causeOfPods(pods: readonly object[], hasSecretValues = false): string | undefined {
-  const cause = podCauseOf({ kind: "Job", namespace: "shop", name: "web" }, pods, { cluster: "berlin", hasSecretValues });
+  const cause = findPodCause({ kind: "Job", namespace: "shop", name: "web" }, pods, { cluster: "berlin", hasSecretValues });
   return cause && `${cause.kind} | ${cause.text.replace(/ \(seen on berlin\)[^]*/, "")}`;
 }

@@ -1,8 +1,8 @@
-import type { Block } from "../../../core/history/questions/blocks.ts";
-import { Outside, Since } from "./texts.tsx";
+import type { BlockedGitRepo } from "../../../core/history/queries/blocks.ts";
+import { ExternalLink, Since } from "./texts.tsx";
 
 /** The GitRepos to which Fleet cannot apply commits. They stand above the apps, which may all run well. */
-export function Blocks({ blocks = [] }: { blocks: readonly Block[] | undefined }) {
+export function BlockNotes({ blocks = [] }: { blocks: readonly BlockedGitRepo[] | undefined }) {
   return (
     <>
       {blocks.map((it) => (
@@ -12,7 +12,7 @@ export function Blocks({ blocks = [] }: { blocks: readonly Block[] | undefined }
   );
 }
 
-function BlockNote({ block: { gitRepo, apps, sinceMs, cause, advice, waiting, waitingCount } }: { block: Block }) {
+function BlockNote({ block: { gitRepo, apps, sinceMs, cause, advice, waiting, waitingCount } }: { block: BlockedGitRepo }) {
   return (
     <section class="block">
       <p>
@@ -32,8 +32,8 @@ function BlockNote({ block: { gitRepo, apps, sinceMs, cause, advice, waiting, wa
       {advice !== "" && <p>{advice}</p>}
       {waiting.map(({ number, commit, title, author, url }) => (
         <p key={commit}>
-          Waiting: <Outside url={url}>{number === undefined ? commit.slice(0, 7) : `#${number}`}</Outside> <bdi>{title}</bdi>{" "}
-          {author !== "" && <span class="soft">by {author}</span>}
+          Waiting: <ExternalLink url={url}>{number === undefined ? commit.slice(0, 7) : `#${number}`}</ExternalLink>{" "}
+          <bdi>{title}</bdi> {author !== "" && <span class="soft">by {author}</span>}
         </p>
       ))}
       {waitingCount > waiting.length && <p>and {waitingCount - waiting.length} more</p>}

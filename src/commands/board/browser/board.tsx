@@ -1,16 +1,16 @@
-import { type Address, linkTo } from "../address.ts";
+import { type BoardAddress, toHref } from "../address.ts";
 import { AppLines } from "./app-lines.tsx";
-import { type BoardProps, Headline } from "./headline.tsx";
+import { type FrontPageProps, PageHeadline } from "./headline.tsx";
 import { replaceAddress } from "./navigation.ts";
 
-/** `address` is what the reader has typed, and `answered` what the view is about. They differ until the next answer. */
-export function Board({ view, address, answered, isCurrent }: BoardProps & { answered: Address }) {
+/** `address` is what the reader has typed, and `loadedAddress` what the view is about. They differ until the next answer. */
+export function FrontPage({ view, address, loadedAddress, isCurrent }: FrontPageProps & { loadedAddress: BoardAddress }) {
   const { page, pages, clusters, namespaces } = view;
   const { cluster, namespace } = address;
   return (
     <>
       <div class="heading front">
-        <Headline view={view} address={answered} isCurrent={isCurrent} />
+        <PageHeadline view={view} address={loadedAddress} isCurrent={isCurrent} />
         <form class="row" onSubmit={(event) => event.preventDefault()}>
           {(clusters.length > 1 || cluster !== undefined) && <Menu by="cluster" choices={clusters} address={address} />}
           {(namespaces.length > 1 || namespace !== undefined) && <Menu by="namespace" choices={namespaces} address={address} />}
@@ -21,18 +21,18 @@ export function Board({ view, address, answered, isCurrent }: BoardProps & { ans
       <AppLines view={view} />
       {pages > 1 && (
         <nav class="row" aria-label="Pages">
-          {page > 1 && <a href={linkTo({ ...address, page: String(page - 1) })}>← Previous</a>}
+          {page > 1 && <a href={toHref({ ...address, page: String(page - 1) })}>← Previous</a>}
           <span>
             Page {page} of {pages}
           </span>
-          {page < pages && <a href={linkTo({ ...address, page: String(page + 1) })}>Next →</a>}
+          {page < pages && <a href={toHref({ ...address, page: String(page + 1) })}>Next →</a>}
         </nav>
       )}
     </>
   );
 }
 
-function Menu({ by, choices, address }: { by: "cluster" | "namespace"; choices: readonly string[]; address: Address }) {
+function Menu({ by, choices, address }: { by: "cluster" | "namespace"; choices: readonly string[]; address: BoardAddress }) {
   const chosen = address[by] ?? "";
   return (
     <select
@@ -49,15 +49,15 @@ function Menu({ by, choices, address }: { by: "cluster" | "namespace"; choices: 
   );
 }
 
-function Filter({ address }: { address: Address }) {
+function Filter({ address }: { address: BoardAddress }) {
   const { find = "" } = address;
   // The address has no spaces at its ends, so the field is set only if it says something else.
-  const follow = (input: HTMLInputElement | null) => {
+  const syncInput = (input: HTMLInputElement | null) => {
     if (input !== null && input.value.trim() !== find) input.value = find;
   };
   return (
     <input
-      ref={follow}
+      ref={syncInput}
       type="search"
       aria-label="Filter apps"
       placeholder="Name, version or state"

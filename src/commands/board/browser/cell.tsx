@@ -1,27 +1,27 @@
-import { shortSha } from "../../../core/message/sentences/names.ts";
-import { gateStateName } from "../../../core/history/questions/state-names.ts";
-import { numberText, plainTitle, versionText } from "../../../core/history/recognised.ts";
-import { duration } from "../../explain/duration.ts";
-import { linkTo } from "../address.ts";
-import type { StageNow } from "../views.ts";
-import { Mark, toneOf, wordOf } from "./marks.tsx";
-import { lacksText, pendingText } from "./stage.tsx";
+import { shortenSha } from "../../../core/message/sentences/names.ts";
+import { getGateStateName } from "../../../core/history/queries/state-names.ts";
+import { formatChangeNumber, cleanUpTitle, formatVersion } from "../../../core/history/display-texts.ts";
+import { formatRoughDuration } from "../../explain/duration.ts";
+import { toHref } from "../address.ts";
+import type { StageView } from "../views.ts";
+import { StateBadge, getStateTone, getStateLabel } from "./state-badge.tsx";
+import { formatBehind, formatPendingState } from "./stage.tsx";
 
 /** Equal for stages that one cell can stand for. */
-export function looksOf({ state, current, pending, unseenSinceMs, trouble, remark, gate }: StageNow): string {
+export function getCellKey({ state, current, pending, unseenSinceMs, problem, remark, gate }: StageView): string {
   return JSON.stringify([
     state,
-    current.versions?.map(versionText) ?? current.commit,
+    current.versions?.map(formatVersion) ?? current.commit,
     pending,
     unseenSinceMs,
-    trouble,
+    problem,
     remark,
     gate?.state,
   ]);
 }
 
 /** A stage within its app's line, or several that look alike. The app's view has all that the tooltip says. */
-export function Cell({ stages }: { stages: readonly StageNow[] }) {
+export function StageCell({ stages }: { stages: readonly StageView[] }) {
   const [stage] = stages;
   if (stage === undefined)
     return (
@@ -36,11 +36,13 @@ export function Cell({ stages }: { stages: readonly StageNow[] }) {
   const isOne = stages.length === 1;
   return (
     <a
-      class={`cell ${toneOf(state)} ${pending?.deployed ? "split" : ""} ${unseenSinceMs === undefined ? "" : "unseen"}`}
-      href={linkTo({ app: stage.app, bundle, ...(isOne && { target, commit: troubledCommit }) })}
-      title={[`${names && `${names}: `}${wordOf(state)}`, ...versions.map(versionText), ...(isOne ? detailsOf(stage) : [])].join(
-        "\n",
-      )}
+      class={`cell ${getStateTone(state)} ${pending?.deployed ? "split" : ""} ${unseenSinceMs === undefined ? "" : "unseen"}`}
+      href={toHref({ app: stage.app, bundle, ...(isOne && { target, commit: troubledCommit }) })}
+      title={[
+        `${names && `${names}: `}${getStateLabel(state)}`,
+        ...versions.map(formatVersion),
+        ...(isOne ? listTooltipDetails(stage) : []),
+      ].join("\n")}
     >
       <StateAndVersion stage={stage} shown={hasEnded ? undefined : stage.ownVersion} />
       <span class="stage-name">{names && `in ${stages.length > 2 ? `${stages.length} stages` : names}`}</span>
@@ -49,25 +51,25 @@ export function Cell({ stages }: { stages: readonly StageNow[] }) {
   );
 }
 
-function StateAndVersion({ stage, shown }: { stage: StageNow; shown: StageNow["ownVersion"] }) {
+function StateAndVersion({ stage, shown }: { stage: StageView; shown: StageView["ownVersion"] }) {
   const { state, pending } = stage;
   if (pending?.deployed ?? pending?.version)
     return (
       <>
         {pending.caveat && <small>last deployed </small>}
-        {pending.deployed && <Version shown={pending.deployed} />} <Mark state={state} text={pendingText(stage)} />
+        {pending.deployed && <Version shown={pending.deployed} />} <StateBadge state={state} text={formatPendingState(stage)} />
       </>
     );
   return (
     <span class="runs">
-      <Mark state={state} text="" />
-      <span class={shown === undefined ? "word" : "spoken"}>{wordOf(state)}</span>
+      <StateBadge state={state} text="" />
+      <span class={shown === undefined ? "word" : "spoken"}>{getStateLabel(state)}</span>
       {shown && <Version shown={shown} />}
     </span>
   );
 }
 
-function Version({ shown }: { shown: NonNullable<StageNow["ownVersion"]> }) {
+function Version({ shown }: { shown: NonNullable<StageView["ownVersion"]> }) {
   return (
     <>
       {shown.of && <small class="owner">{shown.of} </small>}
@@ -79,41 +81,41 @@ function Version({ shown }: { shown: NonNullable<StageNow["ownVersion"]> }) {
   );
 }
 
-function Hints({ stage }: { stage: StageNow }) {
-  const { state, lacks, gate, trouble, remark } = stage;
+function Hints({ stage }: { stage: StageView }) {
+  const { state, lacks, gate, problem, remark } = stage;
   const now = Date.now();
-  const gateName = gate && gateStateName(gate, now);
+  const gateName = gate && getGateStateName(gate, now);
   if (state === "deploying") return null;
   const isDeployed = state === "deployed";
   return (
     <>
-      {isDeployed && trouble && <small class="hint wait">warning</small>}
-      {isDeployed && remark && <small class="hint wait">{remarkHint(stage)}</small>}
+      {isDeployed && problem && <small class="hint wait">warning</small>}
+      {isDeployed && remark && <small class="hint wait">{formatNoteHint(stage)}</small>}
       {lacks && lacks.count > 0 && (
         <small class="hint">
           {lacks.count}
           {lacks.isComplete ? "" : "+"} behind
         </small>
       )}
-      {gateName === "soaking" && <small>gate soaking, {duration((gate?.opensAtMs ?? now) - now)} left</small>}
+      {gateName === "soaking" && <small>gate soaking, {formatRoughDuration((gate?.opensAtMs ?? now) - now)} left</small>}
       {(gateName === "waiting" || gateName === "failed") && <small>gate {gateName}</small>}
     </>
   );
 }
 
-function detailsOf({ present, current: { lastChange, title }, trouble, remark, lacks }: StageNow): readonly string[] {
+function listTooltipDetails({ present, current: { lastChange, title }, problem, remark, lacks }: StageView): readonly string[] {
   return [
     present && `${present.ready}/${present.total} ready`,
-    lastChange && `Last change: ${numberText(lastChange) || shortSha(lastChange.commit)} ${title}`,
-    trouble,
+    lastChange && `Last change: ${formatChangeNumber(lastChange) || shortenSha(lastChange.commit)} ${title}`,
+    problem,
     remark,
-    lacks?.count ? lacksText(lacks) : undefined,
-    ...(lacks?.changes ?? []).map((it) => `  ${numberText(it) || shortSha(it.commit)} ${plainTitle(it)}`),
-    ...(lacks?.versions ?? []).map((it) => `  ${versionText(it.version)}`),
+    lacks?.count ? formatBehind(lacks) : undefined,
+    ...(lacks?.changes ?? []).map((it) => `  ${formatChangeNumber(it) || shortenSha(it.commit)} ${cleanUpTitle(it)}`),
+    ...(lacks?.versions ?? []).map((it) => `  ${formatVersion(it.version)}`),
   ].filter((it) => it !== undefined);
 }
 
-function remarkHint({ silentCount, leftOutCount }: StageNow): string {
+function formatNoteHint({ silentCount, leftOutCount }: StageView): string {
   if (silentCount) return `${silentCount} offline`;
   return leftOutCount ? `${leftOutCount} excluded` : "mixed";
 }

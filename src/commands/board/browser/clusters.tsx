@@ -1,17 +1,17 @@
-import { shellCommand } from "../../../core/text/shell-command.ts";
+import { buildShellCommand } from "../../../core/text/shell-command.ts";
 import type { ExplanationByCluster } from "../../explain/explanation-by-cluster.ts";
-import { linkTo, queryOf } from "../address.ts";
-import type { ClustersAnswer, RolloutView } from "../views.ts";
-import { Mark } from "./marks.tsx";
+import { toHref, toQueryString } from "../address.ts";
+import type { ClustersResponse, RolloutView } from "../views.ts";
+import { StateBadge } from "./state-badge.tsx";
 import { Section, Sha } from "./texts.tsx";
-import { useAnswer } from "./use-answer.ts";
-import { furtherNotes, waitingClusters } from "../waiting-clusters.ts";
+import { usePolling } from "./use-polling.ts";
+import { omitRepeatedNotes, groupWaitingClusters } from "../waiting-clusters.ts";
 
 /** Every cluster of the stage. It is asked for separately, because it needs other rights and more time than the history. */
-export function Clusters({ view, commit }: { view: RolloutView; commit: string }) {
+export function ClusterStatus({ view, commit }: { view: RolloutView; commit: string }) {
   const { app, target, bundle } = view.stage;
-  const { answer, failure } = useAnswer<ClustersAnswer>(`clusters.json${queryOf({ app, target })}`);
-  const shown = failure === "" ? (answer ?? { problem: "Loading cluster status…" }) : { problem: failure };
+  const { data, failure } = usePolling<ClustersResponse>(`clusters.json${toQueryString({ app, target })}`);
+  const shown = failure === "" ? (data ?? { problem: "Loading cluster status…" }) : { problem: failure };
   const remedies = "problem" in shown ? [] : shown.remedies.filter((it) => it.bundle === (bundle ?? it.bundle));
   return (
     <>
@@ -19,9 +19,9 @@ export function Clusters({ view, commit }: { view: RolloutView; commit: string }
       <Section
         id="clusters"
         title="Current cluster status"
-        aside={<code class="soft">{shellCommand(["signalman", "explain", app])}</code>}
+        aside={<code class="soft">{buildShellCommand(["signalman", "explain", app])}</code>}
       >
-        {"problem" in shown ? <p class="soft">{shown.problem}</p> : <Verdict view={shown} page={view} commit={commit} />}
+        {"problem" in shown ? <p class="soft">{shown.problem}</p> : <ClusterVerdicts view={shown} page={view} commit={commit} />}
       </Section>
     </>
   );
@@ -43,8 +43,8 @@ function Remedies({ remedies }: Pick<ExplanationByCluster, "remedies">) {
   );
 }
 
-function Verdict({ view, page, commit }: { view: ExplanationByCluster; page: RolloutView; commit: string }) {
-  const waiting = waitingClusters(view, page);
+function ClusterVerdicts({ view, page, commit }: { view: ExplanationByCluster; page: RolloutView; commit: string }) {
+  const waiting = groupWaitingClusters(view, page);
   const ready = view.clusters.filter((it) => it.status === "ready");
   return (
     <div class="list">
@@ -52,7 +52,7 @@ function Verdict({ view, page, commit }: { view: ExplanationByCluster; page: Rol
         {view.commit !== commit && "Fleet is on a different commit. "}
         <Sha commit={view.commit} /> <strong>{view.verdict}</strong>
       </p>
-      {furtherNotes(view, page).map((it) => (
+      {omitRepeatedNotes(view, page).map((it) => (
         <p key={it}>{it}</p>
       ))}
       {waiting.length > 0 && (
@@ -68,11 +68,11 @@ function Verdict({ view, page, commit }: { view: ExplanationByCluster; page: Rol
             {waiting.map(({ names, status, waitsFor }) => (
               <tr key={names[0]}>
                 <td class="tight">
-                  <Mark state={status} />
+                  <StateBadge state={status} />
                 </td>
                 <th scope="row" class="names">
                   {names.map((name) => (
-                    <a key={name} href={linkTo({ cluster: name })}>
+                    <a key={name} href={toHref({ cluster: name })}>
                       {name}
                     </a>
                   ))}
@@ -89,11 +89,11 @@ function Verdict({ view, page, commit }: { view: ExplanationByCluster; page: Rol
       )}
       {ready.length > 0 && (
         <div class="ready">
-          <Mark state="ready" />
+          <StateBadge state="ready" />
           <ul>
             {ready.map(({ name }) => (
               <li key={name}>
-                <a href={linkTo({ cluster: name })}>{name}</a>
+                <a href={toHref({ cluster: name })}>{name}</a>
               </li>
             ))}
           </ul>

@@ -1,23 +1,23 @@
-import { type Address, linkTo, searchWordsOf } from "../address.ts";
+import { type BoardAddress, toHref, getStateSearchText } from "../address.ts";
 import type { BoardView } from "../views.ts";
-import { Mark, needsAttention, type State, wordOf } from "./marks.tsx";
-import { counted } from "./texts.tsx";
+import { StateBadge, needsAttention, type BadgeState, getStateLabel } from "./state-badge.tsx";
+import { countNoun } from "./texts.tsx";
 
-export interface BoardProps {
+export interface FrontPageProps {
   readonly view: BoardView;
-  readonly address: Address;
+  readonly address: BoardAddress;
   /** False if the view, or a part of it, may be out of date. */
   readonly isCurrent: boolean;
 }
 
 /** The page's first line says whether anything is wrong. It counts all pages, and the folded bundles too. */
-export function Headline({ view, address, isCurrent }: BoardProps) {
+export function PageHeadline({ view, address, isCurrent }: FrontPageProps) {
   const { counts, unlistedCount } = view;
-  const [state, text] = verdictOn(view, address.find === undefined ? "app" : "matching app");
+  const [state, text] = summarizeApps(view, address.find === undefined ? "app" : "matching app");
   return (
     <div>
       <h1 class="verdict">
-        <Mark state={isCurrent ? state : "unknown"} text={isCurrent ? text : `Last known: ${text}`} />
+        <StateBadge state={isCurrent ? state : "unknown"} text={isCurrent ? text : `Last known: ${text}`} />
       </h1>
       <p class="row soft" id="counts">
         <span>
@@ -26,44 +26,46 @@ export function Headline({ view, address, isCurrent }: BoardProps) {
         </span>
         {counts.length > 1 &&
           counts.map((it) => (
-            <a key={it.state} href={linkTo({ ...address, page: "", find: searchWordsOf(it.state) })}>
-              <Mark state={it.state} text={`${it.count} ${wordOf(it.state).toLowerCase()}`} />
+            <a key={it.state} href={toHref({ ...address, page: "", find: getStateSearchText(it.state) })}>
+              <StateBadge state={it.state} text={`${it.count} ${getStateLabel(it.state).toLowerCase()}`} />
             </a>
           ))}
       </p>
       {counts.length === 0 && <p>Search by app name, namespace, stage, cluster, version or state.</p>}
       {unlistedCount > 0 && (
-        <p class="soft">Some apps may be missing: the cluster list is incomplete for {counted(unlistedCount, "stage")}.</p>
+        <p class="soft">Some apps may be missing: the cluster list is incomplete for {countNoun(unlistedCount, "stage")}.</p>
       )}
     </div>
   );
 }
 
-function verdictOn({ counts, caveats = [], blocks = [] }: BoardView, noun: string): readonly [State, string] {
-  const countOf = (fits: (state: State) => boolean) => counts.reduce((sum, it) => sum + (fits(it.state) ? it.count : 0), 0);
+function summarizeApps({ counts, caveats = [], blocks = [] }: BoardView, noun: string): readonly [BadgeState, string] {
+  const countOf = (predicate: (state: BadgeState) => boolean) =>
+    counts.reduce((sum, it) => sum + (predicate(it.state) ? it.count : 0), 0);
   const total = countOf((it) => it !== "removed");
-  const say = (count: number, one: string, many: string) =>
-    `${count < total ? `${count} of ` : total > 2 ? "All " : ""}${counted(total, noun)} ${count === 1 ? one : many}`;
+  const formatCount = (count: number, singular: string, plural: string) =>
+    `${count < total ? `${count} of ` : total > 2 ? "All " : ""}${countNoun(total, noun)} ${count === 1 ? singular : plural}`;
   const [worst] = counts;
   if (worst === undefined) return ["unknown", "No matching apps"];
   const { state, count } = worst;
   if (blocks.length > 0) {
     // The apps that are not up to date only wait behind the block.
-    const illCount = countOf((it) => needsAttention(it) && it !== "behind");
-    const others = illCount === 0 ? "" : ` and ${counted(illCount, noun)} ${illCount === 1 ? "needs" : "need"} attention`;
-    return ["failed", `${counted(blocks.length, "GitRepo")} ${blocks.length === 1 ? "is" : "are"} blocked${others}`];
+    const unhealthyCount = countOf((it) => needsAttention(it) && it !== "behind");
+    const others =
+      unhealthyCount === 0 ? "" : ` and ${countNoun(unhealthyCount, noun)} ${unhealthyCount === 1 ? "needs" : "need"} attention`;
+    return ["failed", `${countNoun(blocks.length, "GitRepo")} ${blocks.length === 1 ? "is" : "are"} blocked${others}`];
   }
-  if (state === "removed") return [state, `${counted(count, noun)} removed`];
-  if (needsAttention(state)) return [state, `${say(countOf(needsAttention), "needs", "need")} attention`];
-  const text = `${say(count, "is", "are")} ${state}`;
+  if (state === "removed") return [state, `${countNoun(count, noun)} removed`];
+  if (needsAttention(state)) return [state, `${formatCount(countOf(needsAttention), "needs", "need")} attention`];
+  const text = `${formatCount(count, "is", "are")} ${state}`;
   return state === "deployed" && caveats.length > 0
-    ? ["unready", `${text}, with ${counted(caveats.length, "warning")}`]
+    ? ["unready", `${text}, with ${countNoun(caveats.length, "warning")}`]
     : [state, text];
 }
 
 const caveatsShown = 3;
 
-export function Caveats({ caveats = [] }: { caveats: BoardView["caveats"] }) {
+export function CaveatList({ caveats = [] }: { caveats: BoardView["caveats"] }) {
   if (caveats.length === 0) return null;
   const lines = caveats.map(({ text, apps }) => (
     <p key={text}>

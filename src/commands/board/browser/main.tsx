@@ -1,52 +1,59 @@
 import { render } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { shortSha } from "../../../core/message/sentences/names.ts";
-import { silenceText } from "../../silence-text.ts";
-import { type Address, linkTo, queryOf, readAddress } from "../address.ts";
-import type { Answer, View } from "../views.ts";
-import { App } from "./app.tsx";
-import { Board } from "./board.tsx";
-import { Mark } from "./marks.tsx";
+import { shortenSha } from "../../../core/message/sentences/names.ts";
+import { formatStoppedWriter } from "../../stopped-writer-warning.ts";
+import { type BoardAddress, toHref, toQueryString, parseBoardAddress } from "../address.ts";
+import type { ViewResponse, PageView } from "../views.ts";
+import { AppPage } from "./app.tsx";
+import { FrontPage } from "./board.tsx";
+import { StateBadge } from "./state-badge.tsx";
 import { useAddress } from "./navigation.ts";
-import { Rollout } from "./rollout.tsx";
-import { Time, timeText } from "./texts.tsx";
-import { type Asked, useAnswer } from "./use-answer.ts";
+import { RolloutPage } from "./rollout.tsx";
+import { Time, formatLocalTime } from "./texts.tsx";
+import { type PollState, usePolling } from "./use-polling.ts";
 
 function Page() {
   const address = useAddress();
-  const asked = useAnswer<Answer>(`view.json${queryOf(address)}`);
-  const { answer, question } = asked;
-  const { problem, currentAtMs, silent, doubt, isUnseen, isCurrent } = freshnessOf(asked);
+  const polled = usePolling<ViewResponse>(`view.json${toQueryString(address)}`);
+  const { data, url } = polled;
+  const { problem, currentAtMs, silent, doubt, isUnseen, isCurrent } = checkFreshness(polled);
   const main = useRef<HTMLElement>(null);
   // The former view stays until the next has come, so titles and the focus follow the answer and not the address.
-  const shown = new URLSearchParams(question.split("?")[1]);
-  const [app, commit] = [shown.get("app") ?? "", shown.get("commit") ?? ""];
-  const place = [app, shown.get("bundle"), commit, shown.get("target"), shown.get("started"), shown.get("page")].join(" ");
+  const loadedQuery = new URLSearchParams(url.split("?")[1]);
+  const [app, commit] = [loadedQuery.get("app") ?? "", loadedQuery.get("commit") ?? ""];
+  const viewKey = [
+    app,
+    loadedQuery.get("bundle"),
+    commit,
+    loadedQuery.get("target"),
+    loadedQuery.get("started"),
+    loadedQuery.get("page"),
+  ].join(" ");
   const isFirst = useRef(true);
   useEffect(() => {
-    if (answer === null) return;
-    document.title = [shortSha(commit), shown.get("bundle") ?? app, "Signalman"].filter((it) => it !== "").join(" · ");
+    if (data === null) return;
+    document.title = [shortenSha(commit), loadedQuery.get("bundle") ?? app, "Signalman"].filter((it) => it !== "").join(" · ");
     if (!isFirst.current && !(document.activeElement instanceof HTMLInputElement)) {
       main.current?.focus({ preventScroll: true });
       scrollTo(0, 0);
     }
     isFirst.current = false;
-  }, [place, answer === null]);
+  }, [viewKey, data === null]);
   return (
     <>
       <header class="top">
-        <a class="brand" href={linkTo({})}>
+        <a class="brand" href={toHref({})}>
           <img src="icon.svg" alt="" width="28" height="28" />
           Signalman
         </a>
-        <span class="scope">{answer?.scope}</span>
+        <span class="scope">{data?.scope}</span>
         <span id="currency" role="status">
-          {!isCurrent ? <Mark state="stale" /> : answer === null ? "Loading" : <Mark state="live" />}
+          {!isCurrent ? <StateBadge state="stale" /> : data === null ? "Loading" : <StateBadge state="live" />}
         </span>
       </header>
       {problem !== "" && (
         <div class="problem" role="alert">
-          {answer?.view && currentAtMs > 0 && (
+          {data?.view && currentAtMs > 0 && (
             <strong>
               This data is from <Time ms={currentAtMs} /> and may be out of date.{" "}
             </strong>
@@ -57,32 +64,43 @@ function Page() {
       {silent.length > 0 && (
         <div class="problem" role="alert">
           {silent.map((it) => (
-            <p key={it.lease}>{silenceText(it, Date.now(), timeText)}</p>
+            <p key={it.lease}>{formatStoppedWriter(it, Date.now(), formatLocalTime)}</p>
           ))}
         </div>
       )}
       <main ref={main} tabIndex={-1} class={problem === "" ? (isUnseen ? "unseen" : "") : "stale"}>
         {doubt !== "" && <p class="soft">Note: {doubt}</p>}
-        {answer?.view && <Shown view={answer.view} address={address} answered={readAddress(shown)} isCurrent={isCurrent} />}
+        {data?.view && (
+          <CurrentView view={data.view} address={address} loadedAddress={parseBoardAddress(loadedQuery)} isCurrent={isCurrent} />
+        )}
       </main>
     </>
   );
 }
 
 /** Whether the answer is up to date. It is not if the request has a problem, or if a writer of the histories is silent. */
-function freshnessOf({ answer, answeredMs, failure }: Asked<Answer>) {
-  const problem = failure || (answer?.problem ?? "");
-  const currentAtMs = answer?.lastHeardMs ?? answeredMs;
-  const { silent = [], doubt = "" } = (problem === "" && answer?.writers) || {};
+function checkFreshness({ data, receivedMs, failure }: PollState<ViewResponse>) {
+  const problem = failure || (data?.problem ?? "");
+  const currentAtMs = data?.lastHeardMs ?? receivedMs;
+  const { silent = [], doubt = "" } = (problem === "" && data?.writers) || {};
   const isUnseen = silent.some((it) => it.gitRepos === "");
   const isCurrent = problem === "" && silent.length === 0;
   return { problem, currentAtMs, silent, doubt, isUnseen, isCurrent };
 }
 
-function Shown({ view, address, ...rest }: { view: View; address: Address; answered: Address; isCurrent: boolean }) {
-  if (view.kind === "board") return <Board view={view} address={address} {...rest} />;
-  if (view.kind === "app") return <App view={view} address={address} />;
-  if (view.kind === "rollout") return <Rollout view={view} />;
+function CurrentView({
+  view,
+  address,
+  ...rest
+}: {
+  view: PageView;
+  address: BoardAddress;
+  loadedAddress: BoardAddress;
+  isCurrent: boolean;
+}) {
+  if (view.kind === "board") return <FrontPage view={view} address={address} {...rest} />;
+  if (view.kind === "app") return <AppPage view={view} address={address} />;
+  if (view.kind === "rollout") return <RolloutPage view={view} />;
   return (
     <div class="card nothing">
       <h1>{view.title}</h1>
@@ -90,7 +108,7 @@ function Shown({ view, address, ...rest }: { view: View; address: Address; answe
       {(view.choices ?? [view.link]).map(
         (it) =>
           it && (
-            <a key={it.text} href={linkTo(it.address)}>
+            <a key={it.text} href={toHref(it.address)}>
               {it.text}
             </a>
           ),

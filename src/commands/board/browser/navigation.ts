@@ -1,29 +1,29 @@
 import { useEffect, useState } from "preact/hooks";
-import { type Address, linkTo, readAddress } from "../address.ts";
+import { type BoardAddress, toHref, parseBoardAddress } from "../address.ts";
 
-const here = () => readAddress(new URLSearchParams(location.search));
+const readCurrentAddress = () => parseBoardAddress(new URLSearchParams(location.search));
 
 /** Changes the address without a new entry in the browser's history. */
-export function replaceAddress(address: Address): void {
-  history.replaceState(null, "", linkTo(address));
+export function replaceAddress(address: BoardAddress): void {
+  history.replaceState(null, "", toHref(address));
   dispatchEvent(new PopStateEvent("popstate"));
 }
 
 /** The address of the page. Links between views are ordinary links, which a plain click follows without a reload. */
-export function useAddress(): Address {
-  const [address, setAddress] = useState(here);
+export function useAddress(): BoardAddress {
+  const [address, setAddress] = useState(readCurrentAddress);
   useEffect(() => {
     const onClick = (event: MouseEvent) => {
       const link = (event.target as Element).closest("a")?.getAttribute("href") ?? "";
       if (!link.startsWith("./") || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
       event.preventDefault();
       history.pushState(null, "", link);
-      setAddress(here());
+      setAddress(readCurrentAddress());
     };
-    const over = new AbortController();
-    addEventListener("click", onClick, { signal: over.signal });
-    addEventListener("popstate", () => setAddress(here()), { signal: over.signal });
-    return () => over.abort();
+    const cleanup = new AbortController();
+    addEventListener("click", onClick, { signal: cleanup.signal });
+    addEventListener("popstate", () => setAddress(readCurrentAddress()), { signal: cleanup.signal });
+    return () => cleanup.abort();
   }, []);
   return address;
 }

@@ -1,44 +1,44 @@
 import type { ComponentChildren } from "preact";
-import { helmOpNameOf, parseSourceName } from "../../../core/fleet/helm-op.ts";
-import { changeStateNames } from "../../../core/history/questions/state-names.ts";
-import { numberText, plainTitle } from "../../../core/history/recognised.ts";
+import { getHelmOpName, parseSourceName } from "../../../core/fleet/helm-op.ts";
+import { changeStateNames } from "../../../core/history/queries/state-names.ts";
+import { formatChangeNumber, cleanUpTitle } from "../../../core/history/display-texts.ts";
 import type { PastPullRequest, PastPush, PastRollout } from "../../../core/history/rollout-history.ts";
-import type { BeforeAndAfter, Changes } from "../../../core/verdict/bundles/bundle-changes.ts";
-import { duration } from "../../explain/duration.ts";
-import { linkTo } from "../address.ts";
+import type { BeforeAndAfter, RolloutChanges } from "../../../core/verdict/bundles/bundle-changes.ts";
+import { formatRoughDuration } from "../../explain/duration.ts";
+import { toHref } from "../address.ts";
 import type { RolloutView } from "../views.ts";
-import { Clusters } from "./clusters.tsx";
-import { Mark } from "./marks.tsx";
-import { counted, Outside, Section, Sha, Time, Versions } from "./texts.tsx";
-import { Lead } from "./lead.tsx";
-import { isSaidInLead } from "../said-in-lead.ts";
+import { ClusterStatus } from "./clusters.tsx";
+import { StateBadge } from "./state-badge.tsx";
+import { countNoun, ExternalLink, Section, Sha, Time, VersionList } from "./texts.tsx";
+import { SummaryCards } from "./summary.tsx";
+import { isShownInSummary } from "../shown-in-summary.ts";
 import { explainUnconfirmed } from "../../../core/pull-requests/unconfirmed.ts";
 
-export function Rollout({ view }: { view: RolloutView }) {
+export function RolloutPage({ view }: { view: RolloutView }) {
   const { stage, rollout, lead, appNames } = view;
   const { commit, versions } = rollout ?? stage.current;
-  const { trouble = "" } = stage;
+  const { problem = "" } = stage;
   return (
     <>
       <Heading view={view} />
-      <Lead lead={lead} />
-      <Remarks view={view} />
-      {view.isCurrent && trouble !== "" && !isSaidInLead(trouble, lead) && <p class="trouble">{trouble}</p>}
+      <SummaryCards lead={lead} />
+      <Notes view={view} />
+      {view.isCurrent && problem !== "" && !isShownInSummary(problem, lead) && <p class="trouble">{problem}</p>}
       {rollout && <Times rollout={rollout} ranUntilMs={view.ranUntilMs} />}
       {rollout && (
         <div class="halves">
-          {helmOpNameOf(parseSourceName(stage.app)?.name ?? "") === null && <PullRequests rollout={rollout} />}
+          {getHelmOpName(parseSourceName(stage.app)?.name ?? "") === null && <PullRequests rollout={rollout} />}
           {rollout.changes && (
             <Section id="changes" title="Changes since the last successful rollout">
-              <Bundles changes={rollout.changes} appNames={appNames} />
+              <BundleChanges changes={rollout.changes} appNames={appNames} />
             </Section>
           )}
         </div>
       )}
-      {view.isCurrent && <Clusters key={`${stage.app} ${stage.target}`} view={view} commit={commit} />}
+      {view.isCurrent && <ClusterStatus key={`${stage.app} ${stage.target}`} view={view} commit={commit} />}
       {versions !== undefined && versions.length > 0 && (
         <Section id="versions" title="Versions in this commit">
-          <Versions versions={versions} listedMax={Infinity} />
+          <VersionList versions={versions} listedMax={Infinity} />
         </Section>
       )}
     </>
@@ -47,47 +47,47 @@ export function Rollout({ view }: { view: RolloutView }) {
 
 function Heading({ view }: { view: RolloutView }) {
   const { appName, stage, rollout, lead, older, newer } = view;
-  const { commit, title: own, lastChange } = rollout ?? stage.current;
-  const title = plainTitle(lastChange ?? { title: own }) || own;
-  const isLedByOwnApps = lead.groups.some((group) => group.apps.some((it) => !it.isUnchanged));
+  const { commit, title: commitTitle, lastChange } = rollout ?? stage.current;
+  const title = cleanUpTitle(lastChange ?? { title: commitTitle }) || commitTitle;
+  const hasChangedAppsInSummary = lead.groups.some((group) => group.apps.some((it) => !it.isUnchanged));
   const author = lastChange?.author ?? rollout?.author;
   return (
     <div class="heading">
       <div>
         <nav class="soft" aria-label="Breadcrumb">
-          <a href={linkTo({})}>All apps</a> / <a href={linkTo({ app: stage.app, bundle: stage.bundle })}>{appName}</a> /{" "}
+          <a href={toHref({})}>All apps</a> / <a href={toHref({ app: stage.app, bundle: stage.bundle })}>{appName}</a> /{" "}
           {stage.name}
         </nav>
         <h1>{title || <Sha commit={commit} />}</h1>
         <p class="row" id="outcome">
-          {!isLedByOwnApps && <Mark state={view.outcome} />}
-          <Outside url={rollout?.commitUrl ?? ""}>
+          {!hasChangedAppsInSummary && <StateBadge state={view.outcome} />}
+          <ExternalLink url={rollout?.commitUrl ?? ""}>
             <Sha commit={commit} />
-          </Outside>
-          {lastChange?.number !== undefined && <Outside url={lastChange.url}>{numberText(lastChange)}</Outside>}
+          </ExternalLink>
+          {lastChange?.number !== undefined && <ExternalLink url={lastChange.url}>{formatChangeNumber(lastChange)}</ExternalLink>}
           {author && <bdi>{author}</bdi>}
-          {rollout?.compareUrl && <Outside url={rollout.compareUrl}>Compare</Outside>}
+          {rollout?.compareUrl && <ExternalLink url={rollout.compareUrl}>Compare</ExternalLink>}
         </p>
       </div>
       <nav class="row" aria-label="Other rollouts">
-        {older && <a href={linkTo(older)}>← Older</a>}
-        {newer && <a href={linkTo(newer)}>Newer →</a>}
+        {older && <a href={toHref(older)}>← Older</a>}
+        {newer && <a href={toHref(newer)}>Newer →</a>}
       </nav>
     </div>
   );
 }
 
-function Remarks({ view: { rollout, stage, lead, commit, newer, older } }: { view: RolloutView }) {
+function Notes({ view: { rollout, stage, lead, commit, newer, older } }: { view: RolloutView }) {
   const { state, cause, sinceMs } = stage.current;
-  const left = rollout?.rolledBackFrom;
-  const remarks = [
+  const rolledBackFrom = rollout?.rolledBackFrom;
+  const notes = [
     rollout === null && (
       <>
         This commit made no changes in this stage, so it has no rollout. This page shows the state of the stage
         {older && (
           <>
             {" "}
-            after <a href={linkTo(older)}>its last rollout</a>
+            after <a href={toHref(older)}>its last rollout</a>
           </>
         )}
         .
@@ -98,11 +98,11 @@ function Remarks({ view: { rollout, stage, lead, commit, newer, older } }: { vie
         <Sha commit={commit} /> has no separate rollout. It is included in this rollout.
       </>
     ),
-    left !== undefined && (
+    rolledBackFrom !== undefined && (
       <>
         This is a rollback from{" "}
-        <a href={linkTo({ app: stage.app, bundle: stage.bundle, target: stage.target, commit: left })}>
-          <Sha commit={left} />
+        <a href={toHref({ app: stage.app, bundle: stage.bundle, target: stage.target, commit: rolledBackFrom })}>
+          <Sha commit={rolledBackFrom} />
         </a>
         .
       </>
@@ -116,10 +116,10 @@ function Remarks({ view: { rollout, stage, lead, commit, newer, older } }: { vie
       </>
     ),
   ].filter((it) => it !== false && it !== "");
-  if (remarks.length === 0) return null;
+  if (notes.length === 0) return null;
   return (
     <ul class="card list" id="remarks">
-      {remarks.map((it, index) => (
+      {notes.map((it, index) => (
         <li key={index}>{it}</li>
       ))}
     </ul>
@@ -136,16 +136,16 @@ function Times({ rollout, ranUntilMs }: { rollout: PastRollout; ranUntilMs: numb
     ["Replaced", outcome === "replaced" ? endedMs : undefined],
     ["Ran until", ranUntilMs],
   ] as const;
-  const known = steps
+  const sortedSteps = steps
     .flatMap(([name, ms]) => (ms === undefined ? [] : [{ name, ms }]))
     .toSorted((one, other) => one.ms - other.ms);
   return (
     <dl class="card facts" id="times">
-      {known.map(({ name, ms }, index) => (
+      {sortedSteps.map(({ name, ms }, index) => (
         <div key={name}>
           <dt class="soft">{name}</dt>
           <dd>
-            <Time ms={ms} /> {index > 0 && <span class="soft">after {duration(ms - startedMs)}</span>}
+            <Time ms={ms} /> {index > 0 && <span class="soft">after {formatRoughDuration(ms - startedMs)}</span>}
           </dd>
         </div>
       ))}
@@ -153,7 +153,7 @@ function Times({ rollout, ranUntilMs }: { rollout: PastRollout; ranUntilMs: numb
   );
 }
 
-const takenTexts = {
+const removalLabels = {
   rollback: changeStateNames.rolledBack,
   revert: changeStateNames.reverted,
   rewrite: `${changeStateNames.rewritten}: removed by a force-push or a branch change`,
@@ -163,32 +163,32 @@ const takenTexts = {
 
 function PullRequests({ rollout }: { rollout: PastRollout }) {
   const { pullRequests, pushes = [], pushesTakenAway = [], mayLackPullRequests } = rollout;
-  const brought = [...pullRequests, ...pushes];
-  const takenAway = [...rollout.takenAway, ...pushesTakenAway];
-  const item = (it: PastPullRequest | PastPush, remark: ComponentChildren = it.author) => (
+  const added = [...pullRequests, ...pushes];
+  const removed = [...rollout.takenAway, ...pushesTakenAway];
+  const renderItem = (it: PastPullRequest | PastPush, note: ComponentChildren = it.author) => (
     <li key={"number" in it ? it.number : it.commit}>
-      <Outside url={it.url}>{"number" in it ? numberText(it) : <Sha commit={it.commit} />}</Outside> <bdi>{it.title}</bdi>{" "}
-      <bdi class="soft">{remark}</bdi>
+      <ExternalLink url={it.url}>{"number" in it ? formatChangeNumber(it) : <Sha commit={it.commit} />}</ExternalLink>{" "}
+      <bdi>{it.title}</bdi> <bdi class="soft">{note}</bdi>
     </li>
   );
   return (
     <Section id="pull-requests" title="Pull requests and pushes">
       <ul class="list">
-        {brought.map((it) => item(it))}
-        {takenAway.map((it) =>
-          item(it, <strong>{takenTexts[it.by] + (it.by === "doubt" ? explainUnconfirmed(it.reason) : "")}</strong>),
+        {added.map((it) => renderItem(it))}
+        {removed.map((it) =>
+          renderItem(it, <strong>{removalLabels[it.by] + (it.by === "doubt" ? explainUnconfirmed(it.reason) : "")}</strong>),
         )}
         {mayLackPullRequests === true ? (
           <li class="soft">This list may be incomplete: the git host could not be queried, or there were too many changes.</li>
         ) : (
-          brought.length + takenAway.length === 0 && <li class="soft">None.</li>
+          added.length + removed.length === 0 && <li class="soft">None.</li>
         )}
       </ul>
     </Section>
   );
 }
 
-function Bundles({ changes, appNames }: { changes: Changes; appNames: RolloutView["appNames"] }) {
+function BundleChanges({ changes, appNames }: { changes: RolloutChanges; appNames: RolloutView["appNames"] }) {
   const kinds = ["added", "changed", "removed"] as const;
   const rows = kinds.flatMap((kind) => changes[kind].map((it) => ({ kind, ...it })));
   const moreCount = changes.addedCount + changes.changedCount + changes.removedCount - rows.length;
@@ -200,19 +200,19 @@ function Bundles({ changes, appNames }: { changes: Changes; appNames: RolloutVie
             <strong title={name}>{Object.hasOwn(appNames, name) ? appNames[name] : name}</strong>{" "}
             {keepsResources === true ? "is no longer managed (its resources are kept)" : kind}
           </span>
-          {chartVersion && <Values name="chart" {...chartVersion} />}
+          {chartVersion && <ValueChange name="chart" {...chartVersion} />}
           {[...images, ...sources].map((it) => (
-            <Values key={it.name} {...it} />
+            <ValueChange key={it.name} {...it} />
           ))}
         </li>
       ))}
-      {moreCount > 0 && <li class="soft">and {counted(moreCount, "more bundle")}</li>}
+      {moreCount > 0 && <li class="soft">and {countNoun(moreCount, "more bundle")}</li>}
       {rows.length === 0 && <li class="soft">No bundles changed.</li>}
     </ul>
   );
 }
 
-function Values({ name, before, after }: BeforeAndAfter & { name: string }) {
+function ValueChange({ name, before, after }: BeforeAndAfter & { name: string }) {
   return (
     <span class="soft">
       {name} <code>{[...new Set([before, after])].filter((it) => it !== "").join(" → ")}</code>

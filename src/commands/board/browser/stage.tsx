@@ -1,47 +1,47 @@
-import { gateStateName } from "../../../core/history/questions/state-names.ts";
-import { appVersionText, numberText, plainTitle, versionText } from "../../../core/history/recognised.ts";
-import { duration } from "../../explain/duration.ts";
-import { linkTo } from "../address.ts";
-import type { Lead, StageNow } from "../views.ts";
-import { Mark, toneOf, wordOf } from "./marks.tsx";
-import { counted, fullText, Outside, Sha, Since, Time, Versions } from "./texts.tsx";
-import { isSaidInLead } from "../said-in-lead.ts";
+import { getGateStateName } from "../../../core/history/queries/state-names.ts";
+import { formatHistoryAppVersion, formatChangeNumber, cleanUpTitle, formatVersion } from "../../../core/history/display-texts.ts";
+import { formatRoughDuration } from "../../explain/duration.ts";
+import { toHref } from "../address.ts";
+import type { PageSummary, StageView } from "../views.ts";
+import { StateBadge, getStateTone, getStateLabel } from "./state-badge.tsx";
+import { countNoun, formatFullVersion, ExternalLink, Sha, Since, Time, VersionList } from "./texts.tsx";
+import { isShownInSummary } from "../shown-in-summary.ts";
 
 /** The stages of an app side by side, in the order in which a change passes them. */
-export function Stages({ stages, lead }: { stages: readonly StageNow[]; lead: Lead }) {
+export function StageCards({ stages, lead }: { stages: readonly StageView[]; lead: PageSummary }) {
   return (
     <ol class="stages">
       {stages.map((it) => (
-        <Stage key={it.name} stage={it} lead={lead} />
+        <StageCard key={it.name} stage={it} lead={lead} />
       ))}
     </ol>
   );
 }
 
 /** The cause of a stage is in the lead. */
-function Stage({ stage, lead }: { stage: StageNow; lead: Lead }) {
-  const { name, state, trouble, unseenSinceMs, current, pending, gate, lacks, remark } = stage;
+function StageCard({ stage, lead }: { stage: StageView; lead: PageSummary }) {
+  const { name, state, problem, unseenSinceMs, current, pending, gate, lacks, remark } = stage;
   const { commit } = current;
   const hasEnded = state === "removed" || state === "unknown";
   return (
-    <li class={`stage ${toneOf(state)} ${pending ? "split" : ""} ${unseenSinceMs === undefined ? "" : "unseen"}`}>
+    <li class={`stage ${getStateTone(state)} ${pending ? "split" : ""} ${unseenSinceMs === undefined ? "" : "unseen"}`}>
       <p class="stage-name">{name}</p>
-      {pending ? <Deployed stage={stage} /> : !hasEnded && <Versions {...current} listedMax={Infinity} />}
+      {pending ? <LastDeployed stage={stage} /> : !hasEnded && <VersionList {...current} listedMax={Infinity} />}
       <p class="row">
-        <Mark state={state} text={pendingText(stage)} />
-        <Standing stage={stage} />
+        <StateBadge state={state} text={formatPendingState(stage)} />
+        <AgeAndReadiness stage={stage} />
       </p>
-      <LastChange stage={stage} />
-      {trouble && !isSaidInLead(trouble, lead) && <p class="cause trouble">{trouble}</p>}
+      <LastChangeLink stage={stage} />
+      {problem && !isShownInSummary(problem, lead) && <p class="cause trouble">{problem}</p>}
       {remark && <p class="soft">{remark}</p>}
       {pending?.caveat && <p class="soft">{pending.caveat}</p>}
       {gate !== undefined && state !== "unknown" && <Gate gate={gate} commit={commit} />}
-      {lacks !== undefined && <Lacks lacks={lacks} />}
+      {lacks !== undefined && <MissingChanges lacks={lacks} />}
     </li>
   );
 }
 
-export function Standing({ stage: { state, current, present } }: { stage: StageNow }) {
+export function AgeAndReadiness({ stage: { state, current, present } }: { stage: StageView }) {
   return (
     <span class="soft">
       {state === current.state && <Since ms={current.sinceMs} />}
@@ -52,29 +52,29 @@ export function Standing({ stage: { state, current, present } }: { stage: StageN
 }
 
 /** The state, as that of the change which has not reached every cluster: "2.5.0 failed". */
-export function pendingText({ state, pending: { deployed, version } = {} }: StageNow): string {
+export function formatPendingState({ state, pending: { deployed, version } = {} }: StageView): string {
   if (version !== undefined)
-    return `${appVersionText(version)}${version.isSetInValues ? "*" : ""} ${wordOf(state).toLowerCase()}`;
-  return deployed !== undefined && state === "failed" ? "A change failed" : wordOf(state);
+    return `${formatHistoryAppVersion(version)}${version.isSetInValues ? "*" : ""} ${getStateLabel(state).toLowerCase()}`;
+  return deployed !== undefined && state === "failed" ? "A change failed" : getStateLabel(state);
 }
 
-function Deployed({ stage: { app, bundle, target, running, pending } }: { stage: StageNow }) {
+function LastDeployed({ stage: { app, bundle, target, running, pending } }: { stage: StageView }) {
   if (running === undefined) return null;
   return (
     <>
       {pending?.caveat && <p class="soft">Last deployed:</p>}
-      <Versions {...running} listedMax={Infinity} />
-      <a class="commit" href={linkTo({ app, bundle, target, commit: running.commit })} title={running.title}>
+      <VersionList {...running} listedMax={Infinity} />
+      <a class="commit" href={toHref({ app, bundle, target, commit: running.commit })} title={running.title}>
         <Sha commit={running.commit} /> <bdi>{running.title}</bdi>
       </a>
     </>
   );
 }
 
-export function LastChange({ stage: { app, bundle, target, current, troubledCommit } }: { stage: StageNow }) {
+export function LastChangeLink({ stage: { app, bundle, target, current, troubledCommit } }: { stage: StageView }) {
   const { title, lastChange, versions = [] } = current;
   const commit = troubledCommit ?? current.commit;
-  const href = linkTo({ app, bundle, target, commit });
+  const href = toHref({ app, bundle, target, commit });
   // A HelmOp has no change but its version, which the cell shows already.
   if (versions.some((it) => it.version === commit))
     return (
@@ -82,7 +82,7 @@ export function LastChange({ stage: { app, bundle, target, current, troubledComm
         <a href={href}>View rollout</a>
       </p>
     );
-  const number = lastChange && numberText(lastChange);
+  const number = lastChange && formatChangeNumber(lastChange);
   return (
     <>
       <a class="commit" href={href} title={title}>
@@ -101,7 +101,7 @@ export function LastChange({ stage: { app, bundle, target, current, troubledComm
 }
 
 /** Only Signalman opens a gate. A time that has gone by in the browser does not. */
-function Gate({ gate, commit }: { gate: NonNullable<StageNow["gate"]>; commit: string }) {
+function Gate({ gate, commit }: { gate: NonNullable<StageView["gate"]>; commit: string }) {
   const { state, opensAtMs, healthyForMs } = gate;
   const subject =
     gate.commit === commit ? (
@@ -112,45 +112,46 @@ function Gate({ gate, commit }: { gate: NonNullable<StageNow["gate"]>; commit: s
       </>
     );
   const now = Date.now();
-  const name = gateStateName(gate, now);
+  const name = getGateStateName(gate, now);
   if (state !== "pending" || opensAtMs === undefined)
     return (
       <p class="gate soft">
         {subject} {name}
-        {state === "pending" && `, soak time ${duration(healthyForMs)}`}
+        {state === "pending" && `, soak time ${formatRoughDuration(healthyForMs)}`}
       </p>
     );
-  const leftMs = opensAtMs - now;
+  const remainingMs = opensAtMs - now;
   return (
     <p class="gate soft">
-      {subject} {name}, {name === "soaking" ? `${duration(leftMs)} left, until ` : "was due to open "}
+      {subject} {name}, {name === "soaking" ? `${formatRoughDuration(remainingMs)} left, until ` : "was due to open "}
       <Time ms={opensAtMs} />
-      <progress aria-hidden="true" max={healthyForMs} value={healthyForMs - leftMs} />
+      <progress aria-hidden="true" max={healthyForMs} value={healthyForMs - remainingMs} />
     </p>
   );
 }
 
-export function lacksText({ from, count, versions, isComplete }: NonNullable<StageNow["lacks"]>): string {
+export function formatBehind({ from, count, versions, isComplete }: NonNullable<StageView["lacks"]>): string {
   if (count === 0) return `Differences from ${from} are unknown`;
-  return `${isComplete ? "" : "At least "}${counted(count, versions === undefined ? "change" : "version")} behind ${from}`;
+  return `${isComplete ? "" : "At least "}${countNoun(count, versions === undefined ? "change" : "version")} behind ${from}`;
 }
 
-function Lacks({ lacks }: { lacks: NonNullable<StageNow["lacks"]> }) {
+function MissingChanges({ lacks }: { lacks: NonNullable<StageView["lacks"]> }) {
   const { count, changes, versions } = lacks;
-  if (count === 0) return <p class="soft">{lacksText(lacks)}</p>;
+  if (count === 0) return <p class="soft">{formatBehind(lacks)}</p>;
   const moreCount = count - changes.length - (versions?.length ?? 0);
   return (
     <div class="lacks">
-      <strong>{lacksText(lacks)}</strong>
+      <strong>{formatBehind(lacks)}</strong>
       <ul>
         {changes.map((it) => (
           <li key={it.number ?? it.commit} title={it.title}>
-            <Outside url={it.url}>{numberText(it) || <Sha commit={it.commit} />}</Outside> <bdi>{plainTitle(it)}</bdi>
+            <ExternalLink url={it.url}>{formatChangeNumber(it) || <Sha commit={it.commit} />}</ExternalLink>{" "}
+            <bdi>{cleanUpTitle(it)}</bdi>
           </li>
         ))}
         {versions?.map(({ version, instead }) => (
-          <li key={versionText(version)} title={version.name}>
-            <code>{fullText(version)}</code> (this stage {version.isSetInValues ? "has" : "runs"}{" "}
+          <li key={formatVersion(version)} title={version.name}>
+            <code>{formatFullVersion(version)}</code> (this stage {version.isSetInValues ? "has" : "runs"}{" "}
             <code>{instead.join(", ")}</code>)
           </li>
         ))}

@@ -1,52 +1,57 @@
 import type { ComponentChildren } from "preact";
-import { valuesRemark } from "../../../core/fleet/values-remark.ts";
-import { shortSha } from "../../../core/message/sentences/names.ts";
-import { versionText } from "../../../core/history/recognised.ts";
-import type { Recognised, Version } from "../../../core/history/rollout-history.ts";
-import { duration } from "../../explain/duration.ts";
+import { formatValuesNote } from "../../../core/fleet/values-note.ts";
+import { shortenSha } from "../../../core/message/sentences/names.ts";
+import { formatVersion } from "../../../core/history/display-texts.ts";
+import type { CommitDescription, Version } from "../../../core/history/rollout-history.ts";
+import { formatRoughDuration } from "../../explain/duration.ts";
 
-const dayAndTime = new Intl.DateTimeFormat(undefined, { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit" });
-const inFull = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "long" });
+const shortTimeFormat = new Intl.DateTimeFormat(undefined, {
+  month: "short",
+  day: "numeric",
+  hour: "2-digit",
+  minute: "2-digit",
+});
+const fullTimeFormat = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "long" });
 
-export const timeText = (ms: number) => dayAndTime.format(ms);
-export const counted = (count: number, what: string) => `${count} ${what}${count === 1 ? "" : "s"}`;
+export const formatLocalTime = (ms: number) => shortTimeFormat.format(ms);
+export const countNoun = (count: number, noun: string) => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
 /** A time in the reader's zone. */
 export function Time({ ms, children }: { ms: number; children?: ComponentChildren }) {
   return (
-    <time dateTime={new Date(ms).toISOString()} title={inFull.format(ms)}>
-      {children ?? timeText(ms)}
+    <time dateTime={new Date(ms).toISOString()} title={fullTimeFormat.format(ms)}>
+      {children ?? formatLocalTime(ms)}
     </time>
   );
 }
 
 /** "for 12 min". */
 export function Since({ ms }: { ms: number }) {
-  return <Time ms={ms}>for {duration(Date.now() - ms)}</Time>;
+  return <Time ms={ms}>for {formatRoughDuration(Date.now() - ms)}</Time>;
 }
 
 export function Sha({ commit }: { commit: string }) {
-  return <code class="sha">{shortSha(commit)}</code>;
+  return <code class="sha">{shortenSha(commit)}</code>;
 }
 
 /** What stands before a version. A tag whose image is not known still says what it is. */
-export function prefixOf({ kind, name, version }: Version): string {
-  return versionText({ kind, name, version }).slice(0, -version.length) || (kind === "image" ? "tag " : "");
+export function getVersionPrefix({ kind, name, version }: Version): string {
+  return formatVersion({ kind, name, version }).slice(0, -version.length) || (kind === "image" ? "tag " : "");
 }
 
-export const fullText = (it: Version) => prefixOf(it) + it.version + valuesRemark(it);
+export const formatFullVersion = (it: Version) => getVersionPrefix(it) + it.version + formatValuesNote(it);
 
 /** The pin, charts and images of a commit; nothing if none is known. */
-export function Versions({ versions = [], listedMax = 4 }: Pick<Recognised, "versions"> & { listedMax?: number }) {
+export function VersionList({ versions = [], listedMax = 4 }: Pick<CommitDescription, "versions"> & { listedMax?: number }) {
   if (versions.length === 0) return null;
-  const others = versions.slice(listedMax).map(versionText);
+  const others = versions.slice(listedMax).map(formatVersion);
   return (
     <ul class="versions">
       {versions.slice(0, listedMax).map((it) => (
         <li key={`${it.kind} ${it.name} ${it.version}`} title={it.name}>
-          {prefixOf(it)}
+          {getVersionPrefix(it)}
           <strong>{it.version}</strong>
-          {valuesRemark(it)}
+          {formatValuesNote(it)}
         </li>
       ))}
       {others.length > 0 && <li title={others.join("\n")}>+{others.length}</li>}
@@ -55,7 +60,7 @@ export function Versions({ versions = [], listedMax = 4 }: Pick<Recognised, "ver
 }
 
 /** A link to the git host. The address is untrusted, so anything but a web address gives plain text. */
-export function Outside({ url, children }: { url: string; children: ComponentChildren }) {
+export function ExternalLink({ url, children }: { url: string; children: ComponentChildren }) {
   if (!/^https?:\/\/\S+$/i.test(url)) return <span>{children}</span>;
   return (
     <a href={url} rel="noreferrer">

@@ -1,23 +1,23 @@
 import { type ScaleTime, scaleTime } from "d3-scale";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { ownerOf } from "../../../core/app/version.ts";
-import { objectNameOf } from "../../../core/fleet/helm-op.ts";
-import { valuesRemark } from "../../../core/fleet/values-remark.ts";
-import { shortSha } from "../../../core/message/sentences/names.ts";
-import { versionText } from "../../../core/history/recognised.ts";
-import type { Recognised } from "../../../core/history/rollout-history.ts";
-import { linkTo } from "../address.ts";
-import { pendingText } from "./stage.tsx";
-import { tellingFirst } from "../telling-versions.ts";
+import { getVersionOwner } from "../../../core/app/version.ts";
+import { getObjectName } from "../../../core/fleet/helm-op.ts";
+import { formatValuesNote } from "../../../core/fleet/values-note.ts";
+import { shortenSha } from "../../../core/message/sentences/names.ts";
+import { formatVersion } from "../../../core/history/display-texts.ts";
+import type { CommitDescription } from "../../../core/history/rollout-history.ts";
+import { toHref } from "../address.ts";
+import { formatPendingState } from "./stage.tsx";
+import { sortVersionsByRelevance } from "../sort-versions.ts";
 import type { AppStage, AppView, ListedRollout } from "../views.ts";
-import { Glyph, Mark, wordOf } from "./marks.tsx";
-import { fullText, timeText } from "./texts.tsx";
+import { Glyph, StateBadge, getStateLabel } from "./state-badge.tsx";
+import { formatFullVersion, formatLocalTime } from "./texts.tsx";
 
 /** Pixels. A lane has the stage's name, a row of symbols, and a band. */
 const lane = { height: 84, symbolsAt: 22, bandAt: 44, bandHeight: 26 };
 const margin = 10;
 const axisHeight = 24;
-const widthOf = (text: string) => text.length * 7.3 + 7;
+const estimateTextWidth = (text: string) => text.length * 7.3 + 7;
 
 type Scale = ScaleTime<number, number>;
 
@@ -49,7 +49,7 @@ export function Timeline({ view }: { view: AppView }) {
               <text class="name" x={margin} y={14}>
                 {stage.name}
               </text>
-              <Newest stage={stage} x={x} app={view.name} />
+              <CurrentLabel stage={stage} x={x} app={view.name} />
               <Bands stage={stage} x={x} app={view.name} />
               <Symbols stage={stage} x={x} />
             </g>
@@ -79,19 +79,19 @@ function Patterns() {
 function Axis({ x, width, height }: { x: Scale; width: number; height: number }) {
   const ticks = x.ticks(Math.max(4, width / 130));
   const stepMs = Number(ticks[1] ?? Infinity) - Number(ticks[0] ?? 0);
-  const text = (tick: Date) =>
+  const formatTick = (tick: Date) =>
     tick.getHours() + tick.getMinutes() + tick.getSeconds() === 0
       ? tick.toLocaleDateString(undefined, { month: "short", day: "numeric" })
       : tick.toLocaleTimeString(undefined, { timeStyle: stepMs < 60_000 ? "medium" : "short" });
   const labelWidth = stepMs < 60_000 ? 100 : 70;
-  const every = Math.ceil(labelWidth / (x(Number(ticks[0]) + stepMs) - x(Number(ticks[0])))) || 1;
-  const labelled = ticks.filter((it, index) => index % every === 0 && x(it) > 40 && x(it) < width - 72);
+  const labelStep = Math.ceil(labelWidth / (x(Number(ticks[0]) + stepMs) - x(Number(ticks[0])))) || 1;
+  const labelled = ticks.filter((it, index) => index % labelStep === 0 && x(it) > 40 && x(it) < width - 72);
   return (
     <g class="axis">
       {labelled.map((tick) => (
         <g key={Number(tick)} transform={`translate(${x(tick)} 0)`}>
           <line y1={lane.symbolsAt} y2={height} />
-          <text y={height + 16}>{text(tick)}</text>
+          <text y={height + 16}>{formatTick(tick)}</text>
         </g>
       ))}
       <text class="now" x={width - margin} y={height + 16}>
@@ -111,13 +111,13 @@ function Bands({ stage, x, app }: LaneProps & { app: string }) {
   const [firstMs = 0, now = 0] = x.domain().map(Number);
   const { state, sinceMs } = stage.current;
   const endMs = state === "removed" || state === "unknown" ? sinceMs : (stage.unseenSinceMs ?? now);
-  const band = (kind: string, [fromMs, toMs]: readonly [number, number], text = "") => {
+  const renderBand = (kind: string, [fromMs, toMs]: readonly [number, number], text = "") => {
     if (toMs < firstMs || toMs <= fromMs) return null;
     const width = Math.max(1.5, x(toMs) - x(fromMs));
     return (
       <g class={`band ${kind} ${width < 6 ? "narrow" : ""}`} transform={`translate(${x(fromMs)} ${lane.bandAt})`}>
         <rect width={width} height={lane.bandHeight} />
-        {width > widthOf(text) && (
+        {width > estimateTextWidth(text) && (
           <text x={4} y={17}>
             {text}
           </text>
@@ -126,74 +126,80 @@ function Bands({ stage, x, app }: LaneProps & { app: string }) {
     );
   };
   const rollouts = [...stage.rollouts, ...stage.before];
-  const ran = rollouts.filter((it) => it.deployedMs !== undefined);
+  const deployed = rollouts.filter((it) => it.deployedMs !== undefined);
   /** A label must end where the next band begins, or it would show from under that. */
-  const clearUntil = (ms: number) =>
+  const findNextBandMs = (ms: number) =>
     Math.min(endMs, ...rollouts.flatMap((it) => [it.startedMs, it.failure?.sinceMs ?? endMs]).filter((it) => it > ms));
-  const removedAfter = (ms: number) => Math.min(endMs, ...rollouts.flatMap((it) => it.removedMs ?? []).filter((it) => it >= ms));
+  const findRemovalMs = (ms: number) => Math.min(endMs, ...rollouts.flatMap((it) => it.removedMs ?? []).filter((it) => it >= ms));
   return (
     <>
-      {band("unknown", [firstMs, stage.knownSinceMs], "unknown")}
-      {band("unknown", [endMs, now], state === "removed" ? "removed" : "unknown")}
-      {ran.map((rollout, index) => {
+      {renderBand("unknown", [firstMs, stage.knownSinceMs], "unknown")}
+      {renderBand("unknown", [endMs, now], state === "removed" ? "removed" : "unknown")}
+      {deployed.map((rollout, index) => {
         const { deployedMs = 0 } = rollout;
-        const room = x(clearUntil(deployedMs)) - x(deployedMs);
-        const label = labelsOf(rollout, { before: ran[index + 1], stage, app }).find((it) => widthOf(it) < room);
-        return band("ran", [deployedMs, Math.min(ran[index - 1]?.deployedMs ?? endMs, removedAfter(deployedMs))], label);
+        const availableWidth = x(findNextBandMs(deployedMs)) - x(deployedMs);
+        const label = listLabelCandidates(rollout, { before: deployed[index + 1], stage, app }).find(
+          (it) => estimateTextWidth(it) < availableWidth,
+        );
+        return renderBand(
+          "ran",
+          [deployedMs, Math.min(deployed[index - 1]?.deployedMs ?? endMs, findRemovalMs(deployedMs))],
+          label,
+        );
       })}
-      {rollouts.map((it) => band("deploying", [it.startedMs, it.endedMs ?? removedAfter(it.startedMs)]))}
+      {rollouts.map((it) => renderBand("deploying", [it.startedMs, it.endedMs ?? findRemovalMs(it.startedMs)]))}
       {rollouts.map(
-        ({ failure }) => failure && band("failing", [failure.sinceMs, failure.untilMs ?? removedAfter(failure.sinceMs)]),
+        ({ failure }) => failure && renderBand("failing", [failure.sinceMs, failure.untilMs ?? findRemovalMs(failure.sinceMs)]),
       )}
     </>
   );
 }
 
 /** The version that a rollout brought or kept, else its commit. The longest wording comes first. */
-function labelsOf(
+function listLabelCandidates(
   rollout: Pick<ListedRollout, "commit" | "versions">,
-  { before = {}, stage, app }: { before?: Recognised | undefined; stage: AppStage; app: string },
+  { before = {}, stage, app }: { before?: CommitDescription | undefined; stage: AppStage; app: string },
 ): readonly string[] {
-  const versions = tellingFirst(rollout, [...stage.rollouts, ...stage.before], app);
-  const former = new Set(before.versions?.map(versionText));
-  const version = versions.find((it) => !former.has(versionText(it))) ?? versions[0];
-  if (version === undefined) return [shortSha(rollout.commit)];
-  const label = `${ownerOf(objectNameOf(app), version)} ${version.version}`.trimStart();
-  return [label + valuesRemark(version), label];
+  const versions = sortVersionsByRelevance(rollout, [...stage.rollouts, ...stage.before], app);
+  const previous = new Set(before.versions?.map(formatVersion));
+  const version = versions.find((it) => !previous.has(formatVersion(it))) ?? versions[0];
+  if (version === undefined) return [shortenSha(rollout.commit)];
+  const label = `${getVersionOwner(getObjectName(app), version)} ${version.version}`.trimStart();
+  return [label + formatValuesNote(version), label];
 }
 
 /** The newest band is often too short for a label, and a version that failed has no band. */
-function Newest({ stage, x, app }: LaneProps & { app: string }) {
+function CurrentLabel({ stage, x, app }: LaneProps & { app: string }) {
   const { name, state, current, pending } = stage;
   const [start = 0, end = 0] = x.range();
   if (state === "removed" || state === "unknown") return null;
-  const withState = (label: string) => (state === "deployed" ? label : `${wordOf(state)}: ${label}`);
-  const labels = pending ? [pendingText(stage)] : labelsOf(current, { stage, app }).map(withState);
+  const withState = (label: string) => (state === "deployed" ? label : `${getStateLabel(state)}: ${label}`);
+  const labels = pending ? [formatPendingState(stage)] : listLabelCandidates(current, { stage, app }).map(withState);
   return (
     <text class="newest" x={end} y={14}>
-      {labels.find((it) => widthOf(name) + widthOf(it) < end - start)}
+      {labels.find((it) => estimateTextWidth(name) + estimateTextWidth(it) < end - start)}
     </text>
   );
 }
 
 /** Where rollouts crowd, those that went well shrink, and the others lie on top. */
 function Symbols({ stage, x }: LaneProps) {
-  const isPlain = (it: ListedRollout) => it.outcome === "deployed";
-  const places = stage.rollouts.map((it) => x(it.startedMs));
-  const isCrowded = places.filter((at, index) => (places[index - 1] ?? Infinity) - at < 16).length > places.length / 3;
-  const sorted = stage.rollouts.toReversed().toSorted((one, other) => Number(isPlain(other)) - Number(isPlain(one)));
+  const isSuccessful = (it: ListedRollout) => it.outcome === "deployed";
+  const positions = stage.rollouts.map((it) => x(it.startedMs));
+  const isCrowded = positions.filter((at, index) => (positions[index - 1] ?? Infinity) - at < 16).length > positions.length / 3;
+  const sorted = stage.rollouts.toReversed().toSorted((one, other) => Number(isSuccessful(other)) - Number(isSuccessful(one)));
   return sorted.map((it) => (
-    <a key={it.startedMs} href={linkTo(it.address)} tabindex={-1}>
+    <a key={it.startedMs} href={toHref(it.address)} tabindex={-1}>
       <title>
         {[
-          `${wordOf(it.outcome)}: ${shortSha(it.commit)} ${it.title}`,
-          ...(it.versions ?? []).map(fullText),
-          timeText(it.startedMs),
+          `${getStateLabel(it.outcome)}: ${shortenSha(it.commit)} ${it.title}`,
+          ...(it.versions ?? []).map(formatFullVersion),
+          formatLocalTime(it.startedMs),
         ].join("\n")}
       </title>
       <g transform={`translate(${x(it.startedMs) - 8} ${lane.symbolsAt})`}>
         <line class="stem" x1={8} x2={8} y1={12} y2={lane.bandAt - lane.symbolsAt} />
-        {isCrowded && isPlain(it) ? <circle class="small" cx={8} cy={11} r={3.5} /> : <Glyph state={it.outcome} />}
+        {isCrowded && isSuccessful(it) ? <circle class="small" cx={8} cy={11} r={3.5} /> : <Glyph state={it.outcome} />}
       </g>
     </a>
   ));
@@ -206,7 +212,7 @@ function Legend({ stages }: { stages: readonly AppStage[] }) {
     <ul class="legend">
       {[...outcomes].toSorted().map((it) => (
         <li key={it}>
-          <Mark state={it} />
+          <StateBadge state={it} />
         </li>
       ))}
       {Object.entries(bands).map(([kind, text]) => (

@@ -7,9 +7,9 @@ import {
   notified,
 } from "../../../../test/support/samples/looking-ahead.ts";
 import { readmeInstall } from "../../../../test/support/samples/readme-install.ts";
-import { repositoryPolicy } from "../../notification/resolving/repository-policy.ts";
+import { createRepositoryPolicy } from "../../notification/resolving/repository-policy.ts";
 import type { CoreInput } from "../../step.ts";
-import { countForeseen } from "./preflight.ts";
+import { countPreflightFailures } from "./preflight.ts";
 
 const pagerSpec = (secret = "{ name: pagerduty, key: routingKey }") =>
   `destinations: [{ name: pager, when: production, webhook: { preset: pagerduty, auth: { body: { secretRef: ${secret} } } } }]`;
@@ -32,7 +32,7 @@ describe("a Secret that a message would lack", () => {
     player.pass(2_000, pager);
     expect(player.reports).toMatchObject([{ problems: [], failing: missing }]);
     expect(player.sent).toEqual([]);
-    expect(Object.fromEntries(countForeseen(player.state))).toEqual({ SecretMissing: 1, NotInstalled: 0 });
+    expect(Object.fromEntries(countPreflightFailures(player.state))).toEqual({ SecretMissing: 1, NotInstalled: 0 });
   });
 
   test("clears within 20 s of the repair, and is named within 70 s when it breaks again", () => {
@@ -40,7 +40,7 @@ describe("a Secret that a message would lack", () => {
     player.secrets.add("fleet-default/pagerduty");
     player.pass(20_000);
     expect(player.report?.failing).toBeNull();
-    expect(countForeseen(player.state).get("SecretMissing")).toBe(0);
+    expect(countPreflightFailures(player.state).get("SecretMissing")).toBe(0);
     player.secrets.clear();
     player.pass(70_000);
     expect(player.report?.failing).toEqual(missing);
@@ -95,7 +95,7 @@ describe("a Secret that a message would lack", () => {
 
   test("of each of 35 tenants is read, though one check takes only ten", () => {
     const player = started(...Array.from({ length: 35 }, (_, index) => notified(`team-${index}/pager`, pagerSpec())));
-    expect(countForeseen(player.state).get("SecretMissing")).toBe(35);
+    expect(countPreflightFailures(player.state).get("SecretMissing")).toBe(35);
   });
 
   test.each([
@@ -133,7 +133,7 @@ describe("a tenant", () => {
 
   test("has the fault of its own Secret, which the shared status does not name", () => {
     const player = new LookingAhead();
-    player.policy = repositoryPolicy([]);
+    player.policy = createRepositoryPolicy([]);
     player.secrets.add("signalman/platform");
     player.restart(platform, notified("team-a/pager", pagerSpec("{ name: own, key: key }")), ...bareGitRepo("team-a/shop"));
     expect(player.reportOn("team-a/pager")?.failing?.message).toContain("team-a/own");
@@ -150,7 +150,7 @@ describe("a git host without credentials", () => {
     expect(player.report?.failing?.message).toMatch(
       /neither a GitHub App nor a token.*signalman setup.*\(destination "pr", "status"\)$/,
     );
-    expect(countForeseen(player.state).get("NotInstalled")).toBe(1);
+    expect(countPreflightFailures(player.state).get("NotInstalled")).toBe(1);
   });
 
   test("is named with its GitRepos, from the moment that the first is made until they are left out", () => {

@@ -1,40 +1,42 @@
-import { printable } from "../../fields/found.ts";
-import { sourceKindOf } from "../../fleet/helm-op.ts";
+import { quotePrintable } from "../../fields/format-value.ts";
+import { getSourceKind } from "../../fleet/helm-op.ts";
 import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
 import type { ClusterRecord, GitRepoRecord } from "../../fleet/record.ts";
-import { listNames } from "../../message/sentences/names.ts";
-import { findSelecting } from "../../notification/resolving/find-selecting.ts";
-import { coversNamespace, selectsAll } from "../../notification/resolving/match.ts";
+import { formatNameList } from "../../message/sentences/names.ts";
+import { findSelectingNotifications } from "../../notification/resolving/find-selecting.ts";
+import { coversNamespace, selectsAllGitRepos } from "../../notification/resolving/match.ts";
 import { matchesCluster } from "../../notification/resolving/matches-cluster.ts";
 import type { ClusterMatch, Problem } from "../../notification/rule.ts";
 import { isClusterEvent } from "../../notification/schema/destination-events.ts";
 import type { Notification } from "../../notification/schema/notification.ts";
-import { placedDestinations } from "../../notification/schema/placed-destinations.ts";
+import { listSpecDestinations } from "../../notification/schema/list-destinations.ts";
 import type { CoreState } from "../../state/core-state.ts";
-import { nearest } from "../../text/suggest.ts";
-import { byNotification } from "../problem-owners.ts";
+import { findClosestMatch } from "../../text/suggest.ts";
+import { indexByNotification } from "../problem-owners.ts";
 
 // These warnings name only what their reader may see. That is the Notification's own namespace. The status of a
 // ClusterNotification may have readers in many tenants, so it names only what is in the platform's namespaces.
 
 /** Returns a function that finds the selector and the targets of a Notification that match nothing. It is for one report. */
-export function findingUnmatched(state: CoreState): (own: Notification) => readonly Problem[] {
+export function createUnmatchedFinder(state: CoreState): (own: Notification) => readonly Problem[] {
   const gitRepos = [...state.inventory.gitRepos(), ...state.gitReposElsewhere.all()];
   const byNamespace = Map.groupBy(gitRepos, (it) => it.namespace);
   const valid = state.notifications.resolution.levels.valid.map((it) => it.notification);
-  const selectedBy = byNotification(gitRepos, (gitRepo) => findSelecting(valid, gitRepo).map((it) => it.identity));
-  const idleCounts = new Map<string, number>();
+  const selectedBy = indexByNotification(gitRepos, (gitRepo) =>
+    findSelectingNotifications(valid, gitRepo).map((it) => it.identity),
+  );
+  const unmatchedCounts = new Map<string, number>();
   return (own) => {
     if (own.spec.suspend === true) return [];
     const visible = own.identity.kind === "Notification" ? (byNamespace.get(own.identity.namespace) ?? []) : gitRepos;
     // Before the first GitRepo, a Notification for all GitRepos has no mistake.
-    const isEarly = gitRepos.length === 0 && selectsAll(own);
+    const isEarly = gitRepos.length === 0 && selectsAllGitRepos(own);
     const selected = selectedBy(own.identity);
-    const ofTargets = emptyTargets(state, { own, selected });
-    if (isEarly || selected.length > 0 || isOnlyForClusters(own)) return ofTargets;
-    const idleCount = (idleCounts.get(own.identity.namespace) ?? 0) + 1;
-    idleCounts.set(own.identity.namespace, idleCount);
-    return [nothingSelected(own, visible, idleCount <= hintedMax), ...ofTargets];
+    const targetWarnings = findEmptyTargets(state, { own, selected });
+    if (isEarly || selected.length > 0 || isOnlyForClusters(own)) return targetWarnings;
+    const unmatchedCount = (unmatchedCounts.get(own.identity.namespace) ?? 0) + 1;
+    unmatchedCounts.set(own.identity.namespace, unmatchedCount);
+    return [describeNothingSelected(own, visible, unmatchedCount <= hintedMax), ...targetWarnings];
   };
 }
 
@@ -42,15 +44,15 @@ export function findingUnmatched(state: CoreState): (own: Notification) => reado
 const hintedMax = 20;
 
 function isOnlyForClusters({ spec }: Notification): boolean {
-  const lists = placedDestinations(spec).map((it) => it.written.events);
+  const lists = listSpecDestinations(spec).map((it) => it.configured.events);
   return lists.length > 0 && lists.every((events) => events?.every(isClusterEvent));
 }
 
-function mayName({ identity }: Notification, namespace: string): boolean {
+function mayDisclose({ identity }: Notification, namespace: string): boolean {
   return identity.kind === "Notification" ? namespace === identity.namespace : isPlatformNamespace(namespace);
 }
 
-function nothingSelected(own: Notification, visible: readonly GitRepoRecord[], hasHints: boolean): Problem {
+function describeNothingSelected(own: Notification, visible: readonly GitRepoRecord[], hasHints: boolean): Problem {
   const { identity, spec } = own;
   const problem = (path: Problem["path"], text: string) => ({
     code: "NothingSelected",
@@ -61,14 +63,14 @@ function nothingSelected(own: Notification, visible: readonly GitRepoRecord[], h
     const remedy = "Apply it in the namespace of your GitRepos, such as fleet-default.";
     return problem([], `a Notification applies only to its own namespace, and ${identity.namespace} has no GitRepos. ${remedy}`);
   }
-  const named = hasHints ? visible.filter((it) => mayName(own, it.namespace)) : [];
-  const names = [...new Set(named.filter((it) => sourceKindOf(it.name) === "GitRepo").map((it) => it.name))].sort();
-  const meant = (spec.gitRepos?.names ?? [])
-    .flatMap((it) => nearest(it, names) ?? [])
+  const named = hasHints ? visible.filter((it) => mayDisclose(own, it.namespace)) : [];
+  const names = [...new Set(named.filter((it) => getSourceKind(it.name) === "GitRepo").map((it) => it.name))].sort();
+  const suggestion = (spec.gitRepos?.names ?? [])
+    .flatMap((it) => findClosestMatch(it, names) ?? [])
     .find((it) => !spec.gitRepos?.names?.includes(it));
   const hints = [
-    ...(meant === undefined ? [] : [`Did you mean ${printable(meant)}?`]),
-    ...(names.length === 0 ? [] : [`Existing GitRepos: ${listNames(names, 0, namesShownMax)}.`]),
+    ...(suggestion === undefined ? [] : [`Did you mean ${quotePrintable(suggestion)}?`]),
+    ...(names.length === 0 ? [] : [`Existing GitRepos: ${formatNameList(names, 0, namesShownMax)}.`]),
     ...(names.length === 0 && named.length > 0 && spec.helmOps === undefined ? ['To select HelmOps, add "helmOps: {}".'] : []),
   ];
   return problem(["spec", "gitRepos"], ["nothing matches spec.gitRepos.", ...hints].join(" "));
@@ -76,7 +78,7 @@ function nothingSelected(own: Notification, visible: readonly GitRepoRecord[], h
 
 const namesShownMax = 8;
 
-function emptyTargets(
+function findEmptyTargets(
   state: CoreState,
   { own, selected }: { own: Notification; selected: readonly GitRepoRecord[] },
 ): readonly Problem[] {
@@ -87,45 +89,50 @@ function emptyTargets(
   const { inventory } = state;
   const isInScope = ({ namespace }: ClusterRecord) =>
     own.identity.kind === "Notification" ? namespace === own.identity.namespace : coversNamespace(own, namespace);
-  const near = [...inventory.clusters()].filter(isInScope);
+  const localClusters = [...inventory.clusters()].filter(isInScope);
   const hasMatch = (match: ClusterMatch, clusters: readonly ClusterRecord[]) =>
-    clusters.some((cluster) => matchesCluster(match, { cluster, groups: inventory.groupsOf(cluster) }));
-  const doubtful = targets.filter((it) => !hasMatch(it.match, near));
-  if (doubtful.length === 0) return [];
+    clusters.some((cluster) => matchesCluster(match, { cluster, groups: inventory.getClusterGroups(cluster) }));
+  const unmatched = targets.filter((it) => !hasMatch(it.match, localClusters));
+  if (unmatched.length === 0) return [];
   // A BundleNamespaceMapping lets a GitRepo deploy to the clusters of another namespace.
-  const far = clustersOf(state, selected);
-  if (near.length + far.length === 0) return [];
-  const named = near.filter((it) => mayName(own, it.namespace));
-  return doubtful
-    .filter((it) => !hasMatch(it.match, far))
+  const deployedClusters = listDeployedClusters(state, selected);
+  if (localClusters.length + deployedClusters.length === 0) return [];
+  const named = localClusters.filter((it) => mayDisclose(own, it.namespace));
+  return unmatched
+    .filter((it) => !hasMatch(it.match, deployedClusters))
     .map(({ name, match, index }) => ({
       code: "EmptyTarget",
       path: ["spec", "targets", index, "match"],
-      message: `The target ${printable(name)} matches no cluster. ${hintFor(match, named)}Fix its match field, or remove the target.`,
+      message: `The target ${quotePrintable(name)} matches no cluster. ${formatTargetHint(match, named)}Fix its match field, or remove the target.`,
     }));
 }
 
-function clustersOf({ inventory }: CoreState, gitRepos: readonly GitRepoRecord[]): readonly ClusterRecord[] {
+function listDeployedClusters({ inventory }: CoreState, gitRepos: readonly GitRepoRecord[]): readonly ClusterRecord[] {
   const views = gitRepos.flatMap((it) => inventory.view(it.uid) ?? []);
-  return [...new Set(views.flatMap((view) => [...view.bundleDeployments.values()].flatMap((it) => view.clusterOf(it) ?? [])))];
+  return [...new Set(views.flatMap((view) => [...view.bundleDeployments.values()].flatMap((it) => view.getCluster(it) ?? [])))];
 }
 
 /** What the clusters have in place of what the target asks for; "" or sentences with a space after them. */
-function hintFor({ clusterName, clusterGroup, clusterSelector }: ClusterMatch, clusters: readonly ClusterRecord[]): string {
-  const meant =
+function formatTargetHint(
+  { clusterName, clusterGroup, clusterSelector }: ClusterMatch,
+  clusters: readonly ClusterRecord[],
+): string {
+  const suggestion =
     clusterName === undefined
       ? null
-      : nearest(
+      : findClosestMatch(
           clusterName,
           clusters.map((it) => it.displayName),
         );
   const labels = Object.keys(clusterSelector?.matchLabels ?? {}).flatMap((key) => {
     const values = [...new Set(clusters.flatMap((it) => (Object.hasOwn(it.labels, key) ? (it.labels[key] ?? []) : [])))].sort();
-    return values.length === 0 ? [] : `The label ${printable(key)} has the values ${listNames(values, 0, namesShownMax)}. `;
+    return values.length === 0
+      ? []
+      : `The label ${quotePrintable(key)} has the values ${formatNameList(values, 0, namesShownMax)}. `;
   });
   return [
-    meant === null || meant === clusterName ? "" : `Did you mean ${printable(meant)}? `,
-    clusterGroup === undefined ? "" : `The ClusterGroup ${printable(clusterGroup)} must exist and contain clusters. `,
+    suggestion === null || suggestion === clusterName ? "" : `Did you mean ${quotePrintable(suggestion)}? `,
+    clusterGroup === undefined ? "" : `The ClusterGroup ${quotePrintable(clusterGroup)} must exist and contain clusters. `,
     ...labels,
   ].join("");
 }

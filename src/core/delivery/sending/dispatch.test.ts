@@ -7,12 +7,12 @@ import { limits } from "../../limits.ts";
 import { breakerPauseMaxMs } from "../stream/endpoint.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { RolloutPhase } from "../../verdict/rollout.ts";
-import { consider } from "../../reports/commits/consider.ts";
+import { reconcileStream } from "../../reports/commits/reconcile-stream.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
-import { orphan } from "../../reports/commits/orphan.ts";
-import type { Outcome } from "../stream/outcome.ts";
+import { orphanStream } from "../../reports/commits/orphan.ts";
+import type { SendOutcome } from "../stream/outcome.ts";
 import { type DeliveryState, newDeliveryState } from "../stream/state.ts";
-import { type DeliveryInput, dueMs } from "../step.ts";
+import { type DeliveryInput, getDeliveryDueMs } from "../step.ts";
 
 const startMs = 1_000_000;
 
@@ -25,10 +25,10 @@ function feed(state: DeliveryState, input: DeliveryInput | null, now: number): D
 
 function report(
   state: DeliveryState,
-  { commit, phase, outcome }: { commit: string; phase: RolloutPhase; outcome: Outcome },
+  { commit, phase, outcome }: { commit: string; phase: RolloutPhase; outcome: SendOutcome },
 ): void {
-  const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
-  consider(state, { rule: sampleRule("commitStatus"), rollout: sampleRollout(commit, phase), memory: "", knowledge }, startMs);
+  const graph = { relation: () => "ahead" as const, ...withoutLandings };
+  reconcileStream(state, { rule: sampleRule("commitStatus"), rollout: sampleRollout(commit, phase), memory: "", graph }, startMs);
   const effects = feed(state, null, startMs);
   const sends = effects.flatMap((it) => (it.kind === "send" ? [it.send] : []));
   for (const { stream } of sends) feed(state, { kind: "sent", stream, outcome }, startMs);
@@ -41,17 +41,17 @@ test("a parked message that is withdrawn is no longer due, or the engine would l
   report(state, { commit: "b", phase: "ready", outcome: { kind: "park", code: "NotInstalled", reason: "" } });
   const [stream] = state.streams.values();
   if (stream === undefined) throw new Error("no stream");
-  orphan(state, { stream, reason: "muted" }, startMs);
+  orphanStream(state, { stream, reason: "muted" }, startMs);
   feed(state, null, startMs + 10_000);
-  expect(dueMs(state)).toBeGreaterThan(startMs + 10_000);
+  expect(getDeliveryDueMs(state)).toBeGreaterThan(startMs + 10_000);
 });
 
 test("at a busy endpoint, outcomes are sent before pending states, then the longest waiting first", () => {
   const state = newDeliveryState("");
-  const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
+  const graph = { relation: () => "ahead" as const, ...withoutLandings };
   const look = (name: string, phase: RolloutPhase, now: number) => {
     const rollout = sampleRollout("a", phase, { gitRepo: sampleGitRepo({ name, uid: name, commit: "a" }) });
-    consider(state, { rule: sampleRule("commitStatus"), rollout, memory: "", knowledge }, now);
+    reconcileStream(state, { rule: sampleRule("commitStatus"), rollout, memory: "", graph }, now);
     return feed(state, null, now).flatMap((it) => (it.kind === "send" ? [it.send] : []));
   };
   const busy = Array.from({ length: limits.ownerInFlightMax }, (_, index) => look(`busy${index}`, "failed", startMs)).flat();
@@ -69,21 +69,21 @@ test("at a busy endpoint, outcomes are sent before pending states, then the long
 /** Streams about GitRepos whose rollout has failed, and the outcome of each try (null: no answer). */
 class Receivers {
   readonly #state = newDeliveryState("");
-  readonly #outcomeOf: (gitRepo: string) => Outcome | null;
+  readonly #outcomeOf: (gitRepo: string) => SendOutcome | null;
   /** The GitRepo and the time of each try. */
   readonly tries: { readonly gitRepo: string; readonly ms: number }[] = [];
   now = startMs;
 
-  constructor(outcomeOf: (gitRepo: string) => Outcome | null) {
+  constructor(outcomeOf: (gitRepo: string) => SendOutcome | null) {
     this.#outcomeOf = outcomeOf;
   }
 
   /** Reports one failure for each GitRepo. */
   report(rule: Rule, gitRepos: readonly string[], repo = "https://github.com/acme/shop"): void {
-    const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
+    const graph = { relation: () => "ahead" as const, ...withoutLandings };
     for (const name of gitRepos) {
       const rollout = sampleRollout("a", "failed", { gitRepo: sampleGitRepo({ name, uid: name, commit: "a", repo }) });
-      consider(this.#state, { rule, rollout, memory: "", knowledge }, this.now);
+      reconcileStream(this.#state, { rule, rollout, memory: "", graph }, this.now);
     }
     this.#feed(null);
   }
@@ -92,7 +92,7 @@ class Receivers {
   rest(ms: number): void {
     const endMs = this.now + ms;
     while (this.now < endMs) {
-      this.now = Math.max(this.now + 1, Math.min(endMs, dueMs(this.#state)));
+      this.now = Math.max(this.now + 1, Math.min(endMs, getDeliveryDueMs(this.#state)));
       this.#feed(null);
     }
   }
@@ -111,10 +111,10 @@ class Receivers {
 const hook = (path: string) => sampleRule("webhook", { config: { ...sampleWebhook, url: `https://chat.example.com/${path}` } });
 const many = Array.from({ length: 200 }, (_, index) => `dead${index}`);
 const hourMs = 3_600_000;
-const refused: Outcome = { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 };
+const refused: SendOutcome = { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 };
 
 describe("one slow receiver holds up only its own streams", () => {
-  test.each<readonly [string, (now: number) => Outcome | null]>([
+  test.each<readonly [string, (now: number) => SendOutcome | null]>([
     ["that answers 503", () => refused],
     ["that asks for a pause", (now) => ({ ...refused, notBeforeMs: now + hourMs / 2, endpointUntilMs: now + hourMs / 2 })],
     ["that does not answer at all", () => null],

@@ -1,68 +1,69 @@
 import type { Rule } from "../../notification/rule.ts";
 import type { DeliveryEffect, Send } from "../stream/effect.ts";
-import type { Address } from "../stream/endpoint.ts";
-import { intend, isIntentStored } from "../storage/intent.ts";
-import { traitsOf } from "../../destination/traits.ts";
+import type { EndpointAddress } from "../stream/endpoint.ts";
+import { recordIntent, isIntentStored } from "../storage/intent.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
 import { isWebhook } from "../../destination/kinds.ts";
 import { hasOtherWording } from "../stream/received.ts";
-import { possiblePositions } from "../stream/receiver-position.ts";
-import { numberFront, renewFront, forgetUnanswered } from "../stream/queue.ts";
-import { meansUnsettled } from "../stream/event-meaning.ts";
+import { listPossiblePositions } from "../stream/receiver-position.ts";
+import { numberHead, clearHeadId, clearUnanswered } from "../stream/queue.ts";
+import { isUnsettledEvent } from "../stream/event-meaning.ts";
 import { type DeliveryState, markUnsaved, markUnsavedWithoutUrgency } from "../stream/state.ts";
-import { becomeQueued, becomeStoring, becomeStored, becomeSending, deferUntil } from "../stream/front.ts";
-import { type StreamState, isSilenced } from "../stream/stream.ts";
-import { hasOnlyUnchanged, nextAddress } from "./next-address.ts";
-import { awaitSettlingStages } from "./settling-stages.ts";
+import { markHeadQueued, markHeadStoring, markHeadStored, markHeadSending, deferHeadUntil } from "../stream/queue-head.ts";
+import { type StreamState, isSendingDisabled } from "../stream/stream.ts";
+import { hasOnlyUnchanged, getHeadAddress } from "./next-address.ts";
+import { deferForSettlingStages } from "./settling-stages.ts";
 import { SideLanes } from "./side-lanes.ts";
-import { withWebhookId } from "../stream/webhook-id.ts";
-import { withBoardOf } from "../../message/links/board-link.ts";
-import { joinedMessage } from "../../message/chat/joined-message.ts";
-import { causeOf } from "../stream/siblings.ts";
-import { turnOfNews } from "./joined-news.ts";
-import { awaitsSiblings } from "./expected-siblings.ts";
-import { type Part, type Turn, joinsFor, partsWith, routeOf } from "./joining.ts";
-import { turnOfAlert } from "./alert-ends.ts";
-import { leaveToSibling } from "./learn.ts";
+import { assignWebhookId } from "../stream/webhook-id.ts";
+import { setBoardUrl } from "../../message/links/board-link.ts";
+import { joinMessages } from "../../message/chat/joined-message.ts";
+import { getMessageCause } from "../stream/siblings.ts";
+import { decideSharedUpdateAction } from "./joined-updates.ts";
+import { shouldWaitForSiblings } from "./expected-siblings.ts";
+import { type HeadMessage, type SendAction, getJoinMode, collectJoinedMessages, computeRouteKey } from "./joining.ts";
+import { decideAlertAction } from "./alert-resolves.ts";
+import { delegateToSibling } from "./send-result.ts";
 
 /**
- * Advances the first message of every due stream (see `FrontPhase`). Returns the due sends by `urgency`, as many as each endpoint
- * can take. An endpoint that keeps failing gets one request at a time. The stream and repository with the fewest failures go
- * first then, because the fault may be in one message or one repository.
+ * Advances the first message of every due stream (see `HeadPhase`). Returns the due sends by `getSendRank`, as many as each
+ * endpoint can take. An endpoint that keeps failing gets one request at a time. The stream and repository with the fewest
+ * failures go first then, because the fault may be in one message or one repository.
  */
-export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
+export function dispatchMessages(state: DeliveryState, now: number): DeliveryEffect[] {
   const { endpoints } = state;
-  const due: Due[] = [];
-  const left: StreamState[] = [];
+  const due: DueMessage[] = [];
+  const delegated: StreamState[] = [];
   const sideLanes = new SideLanes(state, now);
-  for (const stream of state.active.takeDue(now, (it) => sideLaneOf(state, it))) {
-    const rule = ruleToSendBy(state, stream);
+  for (const stream of state.active.takeDue(now, (it) => getSideLane(state, it))) {
+    const rule = getSendingRule(state, stream);
     if (rule === null || stream.queue.length === 0) {
-      passOver(state, stream);
+      skipStream(state, stream);
       continue;
     }
-    const address = nextAddress(stream, rule);
-    if (stream.front.phase === "queued" && traitsOf(rule.config.type).keepsRow) awaitSettlingStages(state, { stream, rule });
-    if (address.isSideLane !== true || sideLanes.admit(stream, address)) advance(state, stream, now);
-    if (heedSiblings(state, stream, now) === "left") {
-      left.push(stream);
+    const address = getHeadAddress(stream, rule);
+    if (stream.head.phase === "queued" && getDestinationTraits(rule.config.type).keepsRow)
+      deferForSettlingStages(state, { stream, rule });
+    if (address.isSideLane !== true || sideLanes.admit(stream, address)) advanceHead(state, stream, now);
+    if (coordinateWithSiblings(state, stream, now) === "left") {
+      delegated.push(stream);
       continue;
     }
-    const { phase } = stream.front;
+    const { phase } = stream.head;
     // A stream that waits for a write is added again after it. A side lane keeps its streams, to count them in every pass.
     if (phase === "storing" && address.isSideLane !== true) state.active.delete(stream);
-    else state.active.sleep(stream, pausedUntilMs(stream), phase === "stored" ? address : undefined);
+    else state.active.sleep(stream, getPauseEndMs(stream), phase === "stored" ? address : undefined);
     const [message] = stream.queue;
-    if (message === undefined || phase !== "stored" || pausedUntilMs(stream) > now) continue;
-    if (endpoints.roomFromMs(address) > now) continue;
-    const failures = endpoints.failuresOf(address);
-    due.push({ stream, rule, message, address, failures: failures === null ? 0 : failures + stream.front.failures });
+    if (message === undefined || phase !== "stored" || getPauseEndMs(stream) > now) continue;
+    if (endpoints.getAvailableMs(address) > now) continue;
+    const failures = endpoints.countFailures(address);
+    due.push({ stream, rule, message, address, failures: failures === null ? 0 : failures + stream.head.failures });
   }
-  due.sort((a, b) => a.failures - b.failures || urgency(a) - urgency(b) || a.stream.triedSinceMs - b.stream.triedSinceMs);
+  due.sort((a, b) => a.failures - b.failures || getSendRank(a) - getSendRank(b) || a.stream.triedSinceMs - b.stream.triedSinceMs);
   // An earlier request of this pass may have taken the message along.
-  const mayGo = (it: Due) => !state.inFlight.has(it.stream.key) && endpoints.roomFromMs(it.address) <= now;
-  const sends = due.flatMap((it) => (mayGo(it) ? send(state, it, now) : []));
+  const maySend = (it: DueMessage) => !state.inFlight.has(it.stream.key) && endpoints.getAvailableMs(it.address) <= now;
+  const sends = due.flatMap((it) => (maySend(it) ? createSend(state, it, now) : []));
   // Further news of these apps may have waited for their ends. This comes last, because it stops all streams of their GitRepos.
-  for (const { gitRepoUid } of left) if (gitRepoUid !== "") state.toJudge.add(gitRepoUid);
+  for (const { gitRepoUid } of delegated) if (gitRepoUid !== "") state.toEvaluate.add(gitRepoUid);
   return sends;
 }
 
@@ -70,156 +71,157 @@ export function dispatch(state: DeliveryState, now: number): DeliveryEffect[] {
 const siblingsPollMs = 1_000;
 
 /** Lets a stored message wait for its siblings, or leaves the end of an alert to them. */
-function heedSiblings(state: DeliveryState, stream: StreamState, now: number): "kept" | "left" {
-  if ((causeOf(stream.queue[0]) ?? stream.rule?.pager) === undefined || pausedUntilMs(stream) > now) return "kept";
-  const part = storedIn(state, stream);
-  if (part === undefined) return "kept";
-  const turn = turnOf(state, part, now);
-  if (turn === "leave") leaveToSibling(state, part, now);
-  if (turn === "wait") deferUntil(stream, now - (now % siblingsPollMs) + siblingsPollMs);
-  return turn === "leave" ? "left" : "kept";
+function coordinateWithSiblings(state: DeliveryState, stream: StreamState, now: number): "kept" | "left" {
+  if ((getMessageCause(stream.queue[0]) ?? stream.rule?.pager) === undefined || getPauseEndMs(stream) > now) return "kept";
+  const pending = getStoredHead(state, stream);
+  if (pending === undefined) return "kept";
+  const action = decideSendAction(state, pending, now);
+  if (action === "leave") delegateToSibling(state, pending, now);
+  if (action === "wait") deferHeadUntil(stream, now - (now % siblingsPollMs) + siblingsPollMs);
+  return action === "leave" ? "left" : "kept";
 }
 
-function turnOf(state: DeliveryState, part: Part, now: number): Turn {
-  const ofAlert = turnOfAlert(state, part, now);
-  if (ofAlert !== "send" || causeOf(part.message) === undefined) return ofAlert;
-  const isOnItsWay = (it: StreamState) => it.queue.length > 0 && !isSilenced(it) && (isUnstored(it) || isToBeJudged(state, it));
-  if (part.message.sharedNews !== undefined) return turnOfNews(state, { ...part, isOnItsWay }, now);
-  return awaitsSiblings(state, { stream: part.stream, isOnItsWay }, now) ? "wait" : "send";
+function decideSendAction(state: DeliveryState, pending: HeadMessage, now: number): SendAction {
+  const alertAction = decideAlertAction(state, pending, now);
+  if (alertAction !== "send" || getMessageCause(pending.message) === undefined) return alertAction;
+  const isAlmostReady = (it: StreamState) =>
+    it.queue.length > 0 && !isSendingDisabled(it) && (isUnstored(it) || needsEvaluation(state, it));
+  if (pending.message.sharedUpdate !== undefined) return decideSharedUpdateAction(state, { ...pending, isAlmostReady }, now);
+  return shouldWaitForSiblings(state, { stream: pending.stream, isAlmostReady }, now) ? "wait" : "send";
 }
 
-function isUnstored({ front: { phase } }: StreamState): boolean {
+function isUnstored({ head: { phase } }: StreamState): boolean {
   return phase === "queued" || phase === "storing";
 }
 
 /** The stream's first message, if only a pause may keep it from being sent. */
-function storedIn(state: DeliveryState, stream: StreamState): Part | undefined {
-  const [rule, message] = [ruleToSendBy(state, stream), stream.queue[0]];
-  if (rule === null || message === undefined || stream.front.phase !== "stored") return undefined;
+function getStoredHead(state: DeliveryState, stream: StreamState): HeadMessage | undefined {
+  const [rule, message] = [getSendingRule(state, stream), stream.queue[0]];
+  if (rule === null || message === undefined || stream.head.phase !== "stored") return undefined;
   return hasOutdatedId({ stream, rule, message }) ? undefined : { stream, rule, message };
 }
 
 /** A changed template or destination changes the body. The message then needs a new id, which must be stored first. */
-function hasOutdatedId({ stream, rule, message }: Part): boolean {
-  return traitsOf(rule.config.type).repeatsMessage && withWebhookId(message, stream.key, rule).id !== message.id;
+function hasOutdatedId({ stream, rule, message }: HeadMessage): boolean {
+  return getDestinationTraits(rule.config.type).repeatsMessage && assignWebhookId(message, stream.key, rule).id !== message.id;
 }
 
 /** A message that may be sent now, unless the messages before it use up its endpoint's capacity. */
-interface Due extends Part {
-  readonly address: Address;
+interface DueMessage extends HeadMessage {
+  readonly address: EndpointAddress;
   readonly failures: number;
 }
 
-/** The next time when `dispatch` has work without a new input; Infinity if never. */
-export function dispatchDueMs(state: DeliveryState): number {
+/** The next time when `dispatchMessages` has work without a new input; Infinity if never. */
+export function getDispatchDueMs(state: DeliveryState): number {
   let next = state.active.soonestMs;
   for (const stream of state.active.awake) {
-    const rule = ruleToSendBy(state, stream);
+    const rule = getSendingRule(state, stream);
     if (rule === null) continue;
-    const roomFromMs = stream.front.phase === "stored" ? state.endpoints.roomFromMs(nextAddress(stream, rule)) : 0;
-    next = Math.min(next, Math.max(pausedUntilMs(stream), roomFromMs));
+    const availableMs = stream.head.phase === "stored" ? state.endpoints.getAvailableMs(getHeadAddress(stream, rule)) : 0;
+    next = Math.min(next, Math.max(getPauseEndMs(stream), availableMs));
   }
   return next;
 }
 
 /** The end of the stream's own pause; Infinity if it waits for something other than time. */
-function pausedUntilMs({ front: { phase, notBeforeMs, deferredUntilMs } }: StreamState): number {
+function getPauseEndMs({ head: { phase, notBeforeMs, deferredUntilMs } }: StreamState): number {
   if (phase === "stored") return Math.max(notBeforeMs, deferredUntilMs);
   if (phase === "parked") return notBeforeMs;
   return phase === "queued" && deferredUntilMs > 0 ? deferredUntilMs : Infinity;
 }
 
 /** Handles a stream that cannot send now. It may sleep only if the reason lies in the stream, whose next change wakes it. */
-function passOver({ active }: DeliveryState, stream: StreamState): void {
+function skipStream({ active }: DeliveryState, stream: StreamState): void {
   if (stream.queue.length === 0) active.delete(stream);
-  else if (stream.rule === null || stream.front.phase === "sending" || isSilenced(stream)) active.sleep(stream, Infinity);
+  else if (stream.rule === null || stream.head.phase === "sending" || isSendingDisabled(stream)) active.sleep(stream, Infinity);
   else active.wake(stream);
 }
 
-function sideLaneOf(state: DeliveryState, stream: StreamState): Address | null {
-  const rule = stream.queue.length > 0 && hasOnlyUnchanged(stream) ? ruleToSendBy(state, stream) : null;
-  const address = rule && nextAddress(stream, rule);
+function getSideLane(state: DeliveryState, stream: StreamState): EndpointAddress | null {
+  const rule = stream.queue.length > 0 && hasOnlyUnchanged(stream) ? getSendingRule(state, stream) : null;
+  const address = rule && getHeadAddress(stream, rule);
   return address?.isSideLane === true ? address : null;
 }
 
 /** The rule by which the stream sends; null if it has no rule yet or may not send now. Such a stream stores no intent either. */
-function ruleToSendBy(state: DeliveryState, stream: StreamState): Rule | null {
-  return isSilenced(stream) || isToBeJudged(state, stream) || state.inFlight.has(stream.key) ? null : stream.rule;
+function getSendingRule(state: DeliveryState, stream: StreamState): Rule | null {
+  return isSendingDisabled(stream) || needsEvaluation(state, stream) || state.inFlight.has(stream.key) ? null : stream.rule;
 }
 
 /** True if one of the stream's GitRepos has changed and was not judged since. */
-function isToBeJudged({ toJudge }: DeliveryState, { gitRepoUid, memberUids }: StreamState): boolean {
-  return toJudge.has(gitRepoUid) || memberUids.some((it) => toJudge.has(it));
+function needsEvaluation({ toEvaluate }: DeliveryState, { gitRepoUid, memberUids }: StreamState): boolean {
+  return toEvaluate.has(gitRepoUid) || memberUids.some((it) => toEvaluate.has(it));
 }
 
 /** Moves the stream's first message towards the phase "stored", as far as is possible now. */
-function advance(state: DeliveryState, stream: StreamState, now: number): void {
+function advanceHead(state: DeliveryState, stream: StreamState, now: number): void {
   const [message] = stream.queue;
   if (message === undefined) return;
-  if (stream.front.phase === "parked" && stream.front.notBeforeMs <= now) becomeQueued(stream, now);
-  if (stream.front.phase === "queued") {
-    const placed = numberFront(stream, message);
-    intend(stream, placed);
-    becomeStoring(stream, now);
-    const isStored = isIntentStored(stream, placed);
-    if (isStored) becomeStored(stream);
+  if (stream.head.phase === "parked" && stream.head.notBeforeMs <= now) markHeadQueued(stream, now);
+  if (stream.head.phase === "queued") {
+    const numbered = numberHead(stream, message);
+    recordIntent(stream, numbered);
+    markHeadStoring(stream, now);
+    const isStored = isIntentStored(stream, numbered);
+    if (isStored) markHeadStored(stream);
     if (isStored) markUnsavedWithoutUrgency(state, stream, now);
     else markUnsaved(state, stream, { isUrgent: true, now });
-  } else if (stream.front.phase === "storing" && isIntentStored(stream, message)) becomeStored(stream);
+  } else if (stream.head.phase === "storing" && isIntentStored(stream, message)) markHeadStored(stream);
 }
 
-function send(state: DeliveryState, due: Due, now: number): DeliveryEffect[] {
+function createSend(state: DeliveryState, due: DueMessage, now: number): DeliveryEffect[] {
   const { stream, rule, message, address } = due;
-  const { front } = stream;
+  const { head } = stream;
   if (hasOutdatedId(due)) {
-    renewFront(stream, message);
-    advance(state, stream, now);
+    clearHeadId(stream, message);
+    advanceHead(state, stream, now);
     return [];
   }
   state.endpoints.begin(address);
-  if (joinsFor(due) !== undefined) return [{ kind: "send", send: sendJoined(state, due, now) }];
-  beginFlight(state, due, now);
+  if (getJoinMode(due) !== undefined) return [{ kind: "send", send: createJoinedSend(state, due, now) }];
+  markInFlight(state, due, now);
   // The destination chooses the write budget by `isUnchanged`, so the flag is dropped if a real change waits behind the message.
   const { isUnchanged: _, ...urgent } = message;
-  const linked = withBoardOf(rule, hasOnlyUnchanged(stream) ? message : urgent);
-  const keepsPending = front.verify && hasOtherWording(stream);
-  const sent = { stream: stream.key, rule, message: linked, verify: front.verify, keepsPending };
-  return [{ kind: "send", send: { ...sent, ...leftAtReceiver(stream, rule) } }];
+  const linked = setBoardUrl(rule, hasOnlyUnchanged(stream) ? message : urgent);
+  const keepsPending = head.verify && hasOtherWording(stream);
+  const sent = { stream: stream.key, rule, message: linked, verify: head.verify, keepsPending };
+  return [{ kind: "send", send: { ...sent, ...getReceiverContext(stream, rule) } }];
 }
 
-function beginFlight(state: DeliveryState, { stream, address }: Pick<Due, "stream" | "address">, now: number): void {
+function markInFlight(state: DeliveryState, { stream, address }: Pick<DueMessage, "stream" | "address">, now: number): void {
   state.inFlight.set(stream.key, address);
-  forgetUnanswered(stream);
-  becomeSending(stream, now);
+  clearUnanswered(stream);
+  markHeadSending(stream, now);
 }
 
-function sendJoined(state: DeliveryState, due: Due, now: number): Send {
-  const found = partsWith(state, due, (it) => storedIn(state, it));
-  const whole = { ...(found[0] ?? due), message: joinedMessage(found.map((it) => it.message)) };
+function createJoinedSend(state: DeliveryState, due: DueMessage, now: number): Send {
+  const found = collectJoinedMessages(state, due, (it) => getStoredHead(state, it));
+  const joined = { ...(found[0] ?? due), message: joinMessages(found.map((it) => it.message)) };
   // A template that reads the number of apps could send the whole elsewhere than its parts.
-  const [{ stream, rule, message }, all] = routeOf(whole) === routeOf(due) ? [whole, found] : [due, [due]];
-  for (const part of all) beginFlight(state, { ...part, address: due.address }, now);
+  const [{ stream, rule, message }, all] = computeRouteKey(joined) === computeRouteKey(due) ? [joined, found] : [due, [due]];
+  for (const member of all) markInFlight(state, { ...member, address: due.address }, now);
   const parts = all.map((it) => ({ stream: it.stream.key, rule: it.rule, message: it.message }));
-  state.takenAlong.set(
+  state.joinedInFlight.set(
     stream.key,
     parts.slice(1).map((it) => it.stream),
   );
   return {
     stream: stream.key,
     rule,
-    message: withBoardOf(rule, message),
-    verify: stream.front.verify,
+    message: setBoardUrl(rule, message),
+    verify: stream.head.verify,
     ...(parts.length > 1 && { parts }),
   };
 }
 
 /** The thread or the pending commits that a webhook's earlier messages left, and that the next message continues or closes. */
-function leftAtReceiver(stream: StreamState, { config }: Rule): Pick<Send, "thread" | "pendingCommits"> {
+function getReceiverContext(stream: StreamState, { config }: Rule): Pick<Send, "thread" | "pendingCommits"> {
   if (!isWebhook(config) || config.perCommit !== true) return stream.thread === null ? {} : { thread: stream.thread };
-  return { pendingCommits: possiblePositions(stream).flatMap((it) => (meansUnsettled(it.event) ? [it.commit] : [])) };
+  return { pendingCommits: listPossiblePositions(stream).flatMap((it) => (isUnsettledEvent(it.event) ? [it.commit] : [])) };
 }
 
 /** A lower value is sent first. Changes and failures go before "No changes". Within both groups, outcomes go before progress. */
-function urgency({ stream, message }: Due): number {
-  return (hasOnlyUnchanged(stream) ? 2 : 0) + (meansUnsettled(message.event) ? 1 : 0);
+function getSendRank({ stream, message }: DueMessage): number {
+  return (hasOnlyUnchanged(stream) ? 2 : 0) + (isUnsettledEvent(message.event) ? 1 : 0);
 }

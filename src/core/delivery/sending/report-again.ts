@@ -1,11 +1,11 @@
-import { repositoryKeyOf } from "../../git/parse-repository.ts";
+import { parseRepositoryKey } from "../../git/parse-repository.ts";
 import type { CommitResult } from "../../message/message.ts";
-import { traitsOf } from "../../destination/traits.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
-import { positionOf } from "../stream/receiver-position.ts";
-import { noteClosedInFlight } from "../stream/front.ts";
-import { beginAt } from "../stream/observed.ts";
+import { getMessagePosition } from "../stream/receiver-position.ts";
+import { markClosedInFlight } from "../stream/queue-head.ts";
+import { setStreamOrigin } from "../stream/observed.ts";
 import { endAcknowledged } from "../stream/received.ts";
 
 /**
@@ -18,23 +18,23 @@ export function reportOthersAgain(
   now: number,
 ): void {
   const last = closed.at(-1);
-  if (!traitsOf(destinationType).marksCommits || last === undefined) return;
-  for (const other of state.streamsIn.of(repositoryKeyOf(repo))) {
+  if (!getDestinationTraits(destinationType).marksCommits || last === undefined) return;
+  for (const other of state.streamsByRepository.list(parseRepositoryKey(repo))) {
     const isSameSlot = other.markName === markName && other.destinationType === destinationType;
     if (other.key === key || other.orphanedFor !== "" || !isSameSlot) continue;
     const isClosed = (commit: string | undefined) => closed.some((it) => it.commit === commit);
     if (isClosed(other.acknowledged?.commit)) reportAgain(state, other, now);
-    if (other.acknowledged === null && other.origin === "") begin(state, { stream: other, commit: last.commit }, now);
+    if (other.acknowledged === null && other.origin === "") beginReporting(state, { stream: other, commit: last.commit }, now);
     const [message] = other.queue;
-    if (other.front.phase === "sending" && isClosed(message && positionOf(message).commit)) noteClosedInFlight(other);
+    if (other.head.phase === "sending" && isClosed(message && getMessagePosition(message).commit)) markClosedInFlight(other);
   }
 }
 
 /** Makes a stream that has reported nothing yet report the commit's outcome, because another stream closed the commit's mark. */
-function begin(state: DeliveryState, { stream, commit }: { stream: StreamState; commit: string }, now: number): void {
-  beginAt(stream, commit);
+function beginReporting(state: DeliveryState, { stream, commit }: { stream: StreamState; commit: string }, now: number): void {
+  setStreamOrigin(stream, commit);
   markUnsaved(state, stream, { isUrgent: true, now });
-  state.toJudge.add(stream.gitRepoUid);
+  state.toEvaluate.add(stream.gitRepoUid);
 }
 
 /** Records that the last reported mark was overwritten, so that it is sent again. Does nothing if every phase is news already. */
@@ -43,5 +43,5 @@ export function reportAgain(state: DeliveryState, stream: StreamState, now: numb
   if (acknowledged === null || acknowledged.event === "GitRepoRemoved") return;
   endAcknowledged(stream, "GitRepoRemoved");
   markUnsaved(state, stream, { isUrgent: false, now });
-  state.toJudge.add(stream.gitRepoUid);
+  state.toEvaluate.add(stream.gitRepoUid);
 }

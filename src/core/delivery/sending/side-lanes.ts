@@ -1,9 +1,9 @@
 import type { Entry } from "../../pull-requests/entry.ts";
-import type { Address } from "../stream/endpoint.ts";
+import type { EndpointAddress } from "../stream/endpoint.ts";
 import { type DeliveryState, markUnsaved } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
-import { traitsOf } from "../../destination/traits.ts";
-import { deferUntil } from "../stream/front.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
+import { deferHeadUntil } from "../stream/queue-head.ts";
 import { recordLedger } from "../stream/observed.ts";
 
 /** Messages of one side lane that get an intent at a time: enough to keep the lane busy while the next intents are written. */
@@ -33,21 +33,22 @@ export class SideLanes {
    * False if the stream's message must stay queued. Only the next few marks get an intent. Most others will be replaced unsent,
    * and each intent would cost a write later, to correct a mark that was never made.
    */
-  admit(stream: StreamState, address: Address): boolean {
+  admit(stream: StreamState, address: EndpointAddress): boolean {
     if (stream.rule?.order !== "latest") return true;
-    const { marksCommits, keepsRow, repeatsMessage } = traitsOf(stream.destinationType);
-    const { phase, notBeforeMs } = stream.front;
-    if (!repeatsMessage && this.#state.endpoints.hindranceOf(address)?.isOverBudget === true) this.#dropReplacedEntries(stream);
+    const { marksCommits, keepsRow, repeatsMessage } = getDestinationTraits(stream.destinationType);
+    const { phase, notBeforeMs } = stream.head;
+    if (!repeatsMessage && this.#state.endpoints.getPauseReason(address)?.isOverBudget === true)
+      this.#dropReplacedEntries(stream);
     if (keepsRow && phase === "queued") this.#gather(stream, address);
     // A message that waits for a retry is not counted, so that it blocks no other message.
     if (!marksCommits || notBeforeMs > this.#now) return true;
-    const before = this.#prepared.get(address.endpoint) ?? 0;
-    this.#prepared.set(address.endpoint, before + 1);
+    const preparedCount = this.#prepared.get(address.endpoint) ?? 0;
+    this.#prepared.set(address.endpoint, preparedCount + 1);
     if (phase !== "queued") return true;
-    const roomMs = this.#state.endpoints.roomFromMs(address);
-    const isPaused = roomMs > this.#now && roomMs !== Infinity;
-    deferUntil(stream, isPaused ? roomMs : 0);
-    return !isPaused && before < preparedMax;
+    const availableMs = this.#state.endpoints.getAvailableMs(address);
+    const isPaused = availableMs > this.#now && availableMs !== Infinity;
+    deferHeadUntil(stream, isPaused ? availableMs : 0);
+    return !isPaused && preparedCount < preparedMax;
   }
 
   /**
@@ -55,17 +56,17 @@ export class SideLanes {
    * of them, and use up the write budget for real changes.
    */
   #dropReplacedEntries(stream: StreamState): void {
-    const { ledger, toldVersion } = stream;
+    const { ledger, reportedVersion } = stream;
     const isReplaced = ({ state, version }: Entry) =>
-      state.word === "unchanged" && version > toldVersion && state.commit !== ledger.commit;
+      state.status === "unchanged" && version > reportedVersion && state.commit !== ledger.commit;
     if (!ledger.entries.some(isReplaced)) return;
     recordLedger(stream, { ...ledger, entries: ledger.entries.filter((it) => !isReplaced(it)) });
     markUnsaved(this.#state, stream, { isUrgent: false, now: this.#now });
   }
 
   /** Lets a row wait for the rows of the repository's other GitRepos, so that one edit shows them all. */
-  #gather(stream: StreamState, { repository }: Address): void {
+  #gather(stream: StreamState, { repository }: EndpointAddress): void {
     const isSibling = (it: StreamState) => it.destinationType === stream.destinationType && it.gitRepoUid !== stream.gitRepoUid;
-    if (this.#state.streamsIn.of(repository).some(isSibling)) deferUntil(stream, this.#now + gatherMs);
+    if (this.#state.streamsByRepository.list(repository).some(isSibling)) deferHeadUntil(stream, this.#now + gatherMs);
   }
 }

@@ -7,12 +7,12 @@ import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
-import { consider } from "../../reports/commits/consider.ts";
+import { reconcileStream } from "../../reports/commits/reconcile-stream.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
-import type { Knowledge } from "../../state/knowledge.ts";
+import type { CommitGraph } from "../../state/commit-graph.ts";
 import { newDeliveryState } from "../stream/state.ts";
-import { type DeliveryInput, dueMs } from "../step.ts";
+import { type DeliveryInput, getDeliveryDueMs } from "../step.ts";
 
 /** A commit is named after its ancestors: "abc" descends from "ab", "ac" is its sibling. */
 function relation(base: string, head: string): Relation {
@@ -56,19 +56,19 @@ class Holder {
 
   feed(input: DeliveryInput | null): void {
     this.#take(step(this.#state, input, this.now));
-    if (this.#state.toJudge.size === 0) return;
-    this.#state.toJudge.clear();
+    if (this.#state.toEvaluate.size === 0) return;
+    this.#state.toEvaluate.clear();
     this.#judge();
     this.feed(null);
   }
 
   #judge(): void {
-    const knowledge: Knowledge = {
+    const graph: CommitGraph = {
       relation: (base, head) => (this.isGitKnown ? relation(base, head) : "unknownYet"),
       ...listing((base, head) => (relation(base, head) === "ahead" ? head.slice(base.length).split("").map(pullRequest) : [])),
     };
     const rollout = sampleRollout(this.#commit, this.#phase);
-    this.#take(consider(this.#state, { rule: this.#rule, rollout, memory: "", knowledge }, this.now).effects);
+    this.#take(reconcileStream(this.#state, { rule: this.#rule, rollout, memory: "", graph }, this.now).effects);
   }
 
   /** The save conflicts: another process has stored something else, or the Delivery was deleted (null). */
@@ -81,12 +81,12 @@ class Holder {
   /** Runs until nothing is due, delivering every message and accepting every save. Returns the saves. */
   finish(): readonly DeliveryDocument[] {
     const taken: DeliveryDocument[] = [];
-    for (let turn = 0; turn < 50 && (this.saves.length > 0 || dueMs(this.#state) < Infinity); turn += 1) {
+    for (let turn = 0; turn < 50 && (this.saves.length > 0 || getDeliveryDueMs(this.#state) < Infinity); turn += 1) {
       for (const document of this.saves.splice(0)) {
         taken.push(document);
         this.feed({ kind: "saved", namespace: document.namespace, name: document.name });
       }
-      const next = dueMs(this.#state);
+      const next = getDeliveryDueMs(this.#state);
       if (next < Infinity) this.now = Math.max(this.now, next);
       this.feed(null);
     }

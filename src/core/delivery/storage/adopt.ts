@@ -1,37 +1,37 @@
-import { isAboutRollouts } from "../stream/followed.ts";
-import { repositoryKeyOf } from "../../git/parse-repository.ts";
+import { isAboutRollouts } from "../stream/followed-subjects.ts";
+import { parseRepositoryKey } from "../../git/parse-repository.ts";
 import type { Message } from "../../message/message.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
-import { digest, type Delivery } from "../stream/delivery.ts";
-import { append, isSameEvent, dropQueue, forgetUnanswered, adoptMerged } from "../stream/queue.ts";
-import { addRestored, type DeliveryState } from "../stream/state.ts";
-import { adoptApps } from "../stream/told-apps.ts";
+import { digestStreams, type Delivery } from "../stream/delivery.ts";
+import { appendMessage, isSameEvent, dropQueue, clearUnanswered, adoptMergedQueue } from "../stream/queue.ts";
+import { addRestoredStream, type DeliveryState } from "../stream/state.ts";
+import { adoptAppRecords } from "../stream/reported-apps.ts";
 import { restoreStream } from "./stored-stream.ts";
-import { awaitOtherProcess } from "../stream/front.ts";
+import { waitForOtherProcess } from "../stream/queue-head.ts";
 import type { StreamState } from "../stream/stream.ts";
-import { type ReceiverPosition, possiblePositions } from "../stream/receiver-position.ts";
-import { raiseRevision, noteStoredSequence } from "../stream/saves.ts";
-import { adoptPossible, adoptReceived } from "../stream/received.ts";
-import { followGitRepo } from "../stream/attachment.ts";
+import { type ReceiverPosition, listPossiblePositions } from "../stream/receiver-position.ts";
+import { raiseRevision, setStoredSequence } from "../stream/saves.ts";
+import { adoptPossiblePositions, adoptReceived } from "../stream/received.ts";
+import { attachGitRepo } from "../stream/attachment.ts";
 import { adoptObserved, recordLedger } from "../stream/observed.ts";
-import { adoptRows } from "../stream/rows.ts";
+import { adoptStreamRows } from "../stream/rows.ts";
 import { adoptThread } from "../stream/thread.ts";
-import { noteAlerted } from "../stream/alerted.ts";
-import { noteSharedAlert } from "../stream/siblings.ts";
+import { addAlertedReceiver } from "../stream/alerted-receivers.ts";
+import { setSharedAlert } from "../stream/siblings.ts";
 
 /**
  * Merges a former Lease holder's late write of the Delivery. Receivers may have seen its positions, and its unsent messages must
  * be sent. There is nothing to merge if only labels changed, or if the conflict is with this process's own write.
  */
-export function adopt(
+export function adoptConflictingWrite(
   state: DeliveryState,
   { delivery, stored }: { delivery: Delivery; stored: DeliveryDocument | null },
   now: number,
 ): void {
-  if (stored !== null && delivery.ours.includes(digest(stored.spec.streams))) return;
+  if (stored !== null && delivery.ownDigests.includes(digestStreams(stored.spec.streams))) return;
   for (const other of stored?.spec.streams.flatMap((text) => restoreStream(text) ?? []) ?? []) {
     const stream = state.streams.get(other.key);
-    if (stream === undefined) addRestored(state, { stream: other, delivery }, now);
+    if (stream === undefined) addRestoredStream(state, { stream: other, delivery }, now);
     else {
       adoptStream(state, { stream, other }, now);
       if (stream.queue.length > 0) state.active.add(stream);
@@ -43,28 +43,30 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   const isOlder = isOldCopy(other, stream);
   raiseRevision(stream, other.revision);
   if (isOlder) return;
-  adoptApps(stream, other);
-  if (other.apps !== undefined) state.toJudge.add(stream.gitRepoUid);
-  const isSending = stream.front.phase === "sending";
-  const isElsewhere = repositoryKeyOf(stream.repo) !== repositoryKeyOf(other.repo);
-  const isFurther = !isSending && (isElsewhere || lastFinishedSequence(other) > lastFinishedSequence(stream));
-  const known = new Set(possiblePositions(stream).map((it) => `${it.epoch} ${it.commit}`));
-  const unknown = laterThan(stream.acknowledged, other).filter((it) => !known.has(`${it.epoch} ${it.commit}`));
-  const isQueueOther = other.queue.some((it) => !stream.queue.some(({ id }) => id === it.id));
-  if (!isFurther && !isQueueOther && unknown.length === 0) return;
+  adoptAppRecords(stream, other);
+  if (other.apps !== undefined) state.toEvaluate.add(stream.gitRepoUid);
+  const isSending = stream.head.phase === "sending";
+  const isOtherRepository = parseRepositoryKey(stream.repo) !== parseRepositoryKey(other.repo);
+  const isOtherAhead = !isSending && (isOtherRepository || getLastFinishedSequence(other) > getLastFinishedSequence(stream));
+  const ownPositions = new Set(listPossiblePositions(stream).map((it) => `${it.epoch} ${it.commit}`));
+  const newPositions = listPositionsAfter(stream.acknowledged, other).filter(
+    (it) => !ownPositions.has(`${it.epoch} ${it.commit}`),
+  );
+  const hasOtherMessages = other.queue.some((it) => !stream.queue.some(({ id }) => id === it.id));
+  if (!isOtherAhead && !hasOtherMessages && newPositions.length === 0) return;
   // Our queued messages are about the former repository.
-  if (isElsewhere && !isSending) dropQueue(stream);
-  if (isFurther) continueFrom(stream, other);
-  else adoptPossible(stream, { possible: unknown, hasOpenFailure: other.hasOpenFailure });
-  const takesLedger = !isFurther && !isSending && needsOtherLedger(stream, other);
+  if (isOtherRepository && !isSending) dropQueue(stream);
+  if (isOtherAhead) continueFrom(stream, other);
+  else adoptPossiblePositions(stream, { possible: newPositions, hasOpenFailure: other.hasOpenFailure });
+  const takesLedger = !isOtherAhead && !isSending && needsOtherLedger(stream, other);
   if (takesLedger) {
     recordLedger(stream, other.ledger);
-    adoptReceived(stream, { ...stream, toldVersion: other.toldVersion });
+    adoptReceived(stream, { ...stream, reportedVersion: other.reportedVersion });
   }
-  adoptQueue(stream, other, { isLedgerTheirs: isFurther || takesLedger });
+  adoptQueue(stream, other, { isLedgerTheirs: isOtherAhead || takesLedger });
   // Decide again with the adopted state. That also queues the unplaced messages.
-  if (followsGit(stream)) state.toJudge.add(stream.gitRepoUid);
-  if (!isSending) awaitOtherProcess(stream, now);
+  if (followsGit(stream)) state.toEvaluate.add(stream.gitRepoUid);
+  if (!isSending) waitForOtherProcess(stream, now);
 }
 
 /** True if `other` is an old copy of our own stream, as from a backup. All of its messages were sent since. */
@@ -72,7 +74,7 @@ function isOldCopy(other: StreamState, stream: StreamState): boolean {
   return (
     other.revision < stream.revision &&
     other.sequence > 0 &&
-    other.sequence <= Math.min(lastFinishedSequence(stream), stream.stored.sequence)
+    other.sequence <= Math.min(getLastFinishedSequence(stream), stream.stored.sequence)
   );
 }
 
@@ -81,16 +83,16 @@ function isOldCopy(other: StreamState, stream: StreamState): boolean {
  * messages name a version of that ledger, so the stream must continue with it.
  */
 function needsOtherLedger(stream: StreamState, other: StreamState): boolean {
-  const isLevel = lastFinishedSequence(other) === lastFinishedSequence(stream);
-  return isLevel && hasQueuedLedgerNews(other);
+  const isEquallyFar = getLastFinishedSequence(other) === getLastFinishedSequence(stream);
+  return isEquallyFar && hasQueuedLedgerUpdate(other);
 }
 
-function hasQueuedLedgerNews({ queue }: StreamState): boolean {
+function hasQueuedLedgerUpdate({ queue }: StreamState): boolean {
   return queue.some((it) => it.ledgerVersion !== undefined);
 }
 
 /** The sequence number of the last finished message; 0 if none was stored or sent. */
-function lastFinishedSequence({ queue, sequence, stored }: StreamState): number {
+function getLastFinishedSequence({ queue, sequence, stored }: StreamState): number {
   if (stored.sequence === 0) return 0;
   const waiting = queue.find((it) => it.sequence > 0);
   return waiting === undefined ? sequence : waiting.sequence - 1;
@@ -98,21 +100,21 @@ function lastFinishedSequence({ queue, sequence, stored }: StreamState): number 
 
 /** Takes over the state of a former Lease holder that has sent more than we know, or has started on another repository. */
 function continueFrom(stream: StreamState, other: StreamState): void {
-  followGitRepo(stream, { uid: stream.gitRepoUid, repo: other.repo, app: stream.app ?? other.app });
+  attachGitRepo(stream, { uid: stream.gitRepoUid, repo: other.repo, app: stream.app ?? other.app });
   adoptObserved(stream, other);
   adoptReceived(stream, other);
-  adoptRows(stream, other);
+  adoptStreamRows(stream, other);
   adoptThread(stream, other);
-  for (const receiver of other.alerted ?? []) noteAlerted(stream, receiver);
-  forgetUnanswered(stream);
+  for (const receiver of other.alerted ?? []) addAlertedReceiver(stream, receiver);
+  clearUnanswered(stream);
 }
 
 /**
  * The positions in the other process's copy that follow `acknowledged`; the receiver is past the earlier ones. Returns all
  * positions if the copy lacks `acknowledged`.
  */
-function laterThan(acknowledged: ReceiverPosition | null, other: StreamState): readonly ReceiverPosition[] {
-  const positions = possiblePositions(other);
+function listPositionsAfter(acknowledged: ReceiverPosition | null, other: StreamState): readonly ReceiverPosition[] {
+  const positions = listPossiblePositions(other);
   return positions.slice(
     positions.findLastIndex((it) => it.epoch === acknowledged?.epoch && it.commit === acknowledged.commit) + 1,
   );
@@ -124,39 +126,39 @@ function laterThan(acknowledged: ReceiverPosition | null, other: StreamState): r
  */
 function adoptQueue(stream: StreamState, other: StreamState, { isLedgerTheirs }: { isLedgerTheirs: boolean }): void {
   // The versions of one process's ledger mean nothing in the other's.
-  const ofOtherLedger = ({ ledgerVersion: _version, ...message }: Message): Message => message;
-  const [front] = stream.queue;
-  const inFlight = stream.front.phase === "sending" && front !== undefined ? [front] : [];
+  const stripLedgerVersion = ({ ledgerVersion: _version, ...message }: Message): Message => message;
+  const [head] = stream.queue;
+  const inFlight = stream.head.phase === "sending" && head !== undefined ? [head] : [];
   const isOwn = (it: Message) => !inFlight.includes(it) && (it.sequence === 0 || it.sequence > stream.stored.sequence);
   // Our messages about apps are dropped. The adopted records of apps count, and any news that they lack is decided again.
   const own = stream.queue
-    .filter((it) => isOwn(it) && it.appNews === undefined)
-    .map((it): Message => ({ ...(isLedgerTheirs ? ofOtherLedger(it) : it), id: "", sequence: 0 }));
+    .filter((it) => isOwn(it) && it.appUpdate === undefined)
+    .map((it): Message => ({ ...(isLedgerTheirs ? stripLedgerVersion(it) : it), id: "", sequence: 0 }));
   const theirs = other.queue
     .filter((it) => !inFlight.some(({ id }) => id === it.id))
-    .map((it) => (isLedgerTheirs ? it : ofOtherLedger(it)));
+    .map((it) => (isLedgerTheirs ? it : stripLedgerVersion(it)));
   // The former holder may have sent a message that it withdrew. A repeat must use the same id.
   const unanswered = other.unanswered ?? stream.unanswered;
   const sequence = Math.max(stream.stored.sequence, other.sequence);
   const { installation } = other.sequence >= stream.stored.sequence ? other : stream;
-  if (other.sequence >= stream.stored.sequence) noteSharedAlert(stream, other.sharedAlert);
+  if (other.sequence >= stream.stored.sequence) setSharedAlert(stream, other.sharedAlert);
   // The Delivery has the messages up to this number. After another conflict, they must not count as our own.
-  noteStoredSequence(stream, sequence);
+  setStoredSequence(stream, sequence);
   if (stream.rule?.order === "latest" && own.length > 0) {
     // Our message replaces the former holder's, but reuses it and its id if both report the same event.
     const queue = followsGit(stream) ? inFlight : [...inFlight, ...own];
-    adoptMerged(stream, { queue, sequence, installation, unanswered: theirs[0] ?? unanswered, unplaced: stream.unplaced });
+    adoptMergedQueue(stream, { queue, sequence, installation, unanswered: theirs[0] ?? unanswered, toRequeue: stream.toRequeue });
     return;
   }
-  const unplaced = followsGit(stream) ? [...stream.unplaced, ...own] : stream.unplaced;
-  adoptMerged(stream, { queue: [...inFlight, ...theirs], sequence, installation, unanswered, unplaced });
-  if (!followsGit(stream)) for (const it of own) appendNews(stream, it);
+  const toRequeue = followsGit(stream) ? [...stream.toRequeue, ...own] : stream.toRequeue;
+  adoptMergedQueue(stream, { queue: [...inFlight, ...theirs], sequence, installation, unanswered, toRequeue });
+  if (!followsGit(stream)) for (const it of own) appendUnlessDuplicate(stream, it);
 }
 
 /** Queues a message unless the last one reports the same event. Both processes may have seen an added GitRepo, for example. */
-function appendNews(stream: StreamState, message: Message): void {
+function appendUnlessDuplicate(stream: StreamState, message: Message): void {
   const last = stream.queue.at(-1);
-  if (last === undefined || !isSameEvent(last, message)) append(stream, message);
+  if (last === undefined || !isSameEvent(last, message)) appendMessage(stream, message);
 }
 
 /** True if the stream reports rollouts and is not an orphan. */

@@ -1,11 +1,11 @@
 import { limits } from "../../limits.ts";
-import { backoffMs } from "../stream/backoff.ts";
+import { computeBackoffMs } from "../stream/backoff.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
-import { failureOf } from "./reported-failure.ts";
-import { type Delivery, digest } from "../stream/delivery.ts";
-import { type StreamState, isPending, isUnhurried } from "../stream/stream.ts";
-import { storedNow, storeStream } from "./stored-stream.ts";
-import { raiseRevision, beginWrite, confirmWrite } from "../stream/saves.ts";
+import { getStreamFailure } from "./reported-failure.ts";
+import { type Delivery, digestStreams } from "../stream/delivery.ts";
+import { type StreamState, hasPendingMessages, canFlushLazily } from "../stream/stream.ts";
+import { snapshotIntents, storeStream } from "./stored-stream.ts";
+import { raiseRevision, beginStreamWrite, confirmStreamWrite } from "../stream/saves.ts";
 
 /** The number of recent writes whose digests a Delivery remembers. More than a few unknown outcomes in a row are rare. */
 const ownWritesMax = 8;
@@ -17,12 +17,12 @@ export function storeStreams(delivery: Delivery): readonly string[] {
     if (stream.orphanedFor !== "moved") raiseRevision(stream, stream.revision + 1);
     return storeStream(stream);
   });
-  delivery.bytes = bytesOf(texts);
+  delivery.bytes = sumUtf8Bytes(texts);
   return texts;
 }
 
 /** The total size of the texts in UTF-8. */
-export function bytesOf(texts: readonly string[]): number {
+export function sumUtf8Bytes(texts: readonly string[]): number {
   return texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
 }
 
@@ -30,17 +30,17 @@ export function bytesOf(texts: readonly string[]): number {
 export function beginSave(delivery: Delivery, texts: readonly string[]): DeliveryDocument {
   const saving = new Map<string, StreamState["stored"]>();
   for (const [key, stream] of delivery.streams) {
-    const written = storedNow(stream);
-    saving.set(key, written);
-    beginWrite(stream, written);
+    const snapshot = snapshotIntents(stream);
+    saving.set(key, snapshot);
+    beginStreamWrite(stream, snapshot);
   }
   delivery.saving = saving;
   delivery.dirtySinceMs = Infinity;
   delivery.isUrgent = false;
-  delivery.ours = [...delivery.ours.slice(1 - ownWritesMax), digest(texts)];
+  delivery.ownDigests = [...delivery.ownDigests.slice(1 - ownWritesMax), digestStreams(texts)];
   const streams = [...delivery.streams.values()];
   const lastSentMs = Math.max(0, ...streams.map((it) => it.lastSentMs));
-  const failures = streams.map(failureOf).filter((it) => it !== "");
+  const failures = streams.map(getStreamFailure).filter((it) => it !== "");
   return {
     namespace: delivery.namespace,
     name: delivery.name,
@@ -51,7 +51,7 @@ export function beginSave(delivery: Delivery, texts: readonly string[]): Deliver
       part: delivery.part,
       streamCount: streams.length,
       // An unhurried stream does not count as pending, because its message will have arrived long before the next write.
-      pending: streams.filter((it) => isPending(it) && !isUnhurried(it)).length,
+      pending: streams.filter((it) => hasPendingMessages(it) && !canFlushLazily(it)).length,
       failing: failures.length,
       abandoned: streams.reduce((sum, it) => sum + it.dropped, 0),
       lastSentTime: lastSentMs === 0 ? "" : new Date(lastSentMs).toISOString(),
@@ -62,22 +62,22 @@ export function beginSave(delivery: Delivery, texts: readonly string[]): Deliver
 }
 
 /** Records a successful write. Its intents cover the streams' messages from now on. */
-export function saved(delivery: Delivery): void {
+export function recordSaveSuccess(delivery: Delivery): void {
   for (const [key, stored] of delivery.saving ?? []) {
     const stream = delivery.streams.get(key);
-    if (stream !== undefined) confirmWrite(stream, stored);
+    if (stream !== undefined) confirmStreamWrite(stream, stored);
   }
   delivery.saving = null;
   delivery.failures = 0;
-  delivery.refusal = "";
+  delivery.writeError = "";
   delivery.notBeforeMs = 0;
 }
 
 /** Delays the retry of a write that is not known to be stored. Messages that depend on it keep waiting. */
-export function saveFailed(delivery: Delivery, reason: string, now: number): void {
+export function recordSaveFailure(delivery: Delivery, reason: string, now: number): void {
   delivery.saving = null;
   delivery.failures += 1;
-  delivery.refusal = reason;
+  delivery.writeError = reason;
   delivery.notBeforeMs =
-    now + backoffMs(delivery.failures, delivery.name, { minMs: limits.saveRetryMinMs, maxMs: limits.saveRetryMaxMs });
+    now + computeBackoffMs(delivery.failures, delivery.name, { minMs: limits.saveRetryMinMs, maxMs: limits.saveRetryMaxMs });
 }

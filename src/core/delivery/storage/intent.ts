@@ -1,12 +1,12 @@
-import { concernedBy } from "../../message/pull-request-view.ts";
+import { listAffectedPullRequests } from "../../message/pull-request-view.ts";
 import type { CommitResult, Message } from "../../message/message.ts";
-import { traitsOf } from "../../destination/traits.ts";
-import { openCommits } from "../stream/journal.ts";
-import { withStatesInDoubt } from "../stream/shown-states.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
+import { listRewritableCommits } from "../stream/journal.ts";
+import { markShownStatesUnknown } from "../stream/shown-states.ts";
 import type { StreamState } from "../stream/stream.ts";
-import { isSamePosition, positionOf } from "../stream/receiver-position.ts";
+import { isSamePosition, getMessagePosition } from "../stream/receiver-position.ts";
 import { recordJournal } from "../stream/observed.ts";
-import { makePossible } from "../stream/received.ts";
+import { addPossiblePosition } from "../stream/received.ts";
 
 /**
  * Notes, for the next write, that the receiver may soon see the message. Within an epoch each commit descends from the one
@@ -16,44 +16,47 @@ import { makePossible } from "../stream/received.ts";
  * If the receiver's state can be read back, the intent is coarse: "deploying X" is stored as "X, with any event". Its success
  * or failure can then be sent without another write.
  */
-export function intend(stream: StreamState, message: Message): void {
-  const position = positionOf(message);
-  const { repeatsMessage, showsEnvironment } = traitsOf(stream.destinationType);
+export function recordIntent(stream: StreamState, message: Message): void {
+  const position = getMessagePosition(message);
+  const { repeatsMessage, showsEnvironment } = getDestinationTraits(stream.destinationType);
   const isCoarse = !repeatsMessage && message.event === "GitRepoDeploying";
   const earlier = stream.possible.find((it) => it.epoch === position.epoch);
-  const isAlone = earlier === undefined || (isSamePosition(earlier, position) && earlier.event === position.event);
-  const event = isCoarse || !isAlone ? "any" : position.event;
+  const isUnambiguous = earlier === undefined || (isSamePosition(earlier, position) && earlier.event === position.event);
+  const event = isCoarse || !isUnambiguous ? "any" : position.event;
   // A GitHub deployment takes two requests. So any message may leave a deployment without a status, even after an outcome.
   const mayLeavePending = showsEnvironment || message.event === "GitRepoDeploying";
   // A "No changes" that is replaced unsent leaves nothing to correct. If it was sent, it stays true until a rollback.
   const isNoChanges =
-    message.isUnchanged === true && message.event === "GitRepoReady" && stream.journal.turns.at(-1)?.shows === "";
+    message.isUnchanged === true && message.event === "GitRepoReady" && stream.journal.commits.at(-1)?.shows === "";
   if (mayLeavePending || !isNoChanges)
     recordJournal(
       stream,
-      withStatesInDoubt(stream.journal, position.commit, { commitResults: resultsOf(stream, message), mayLeavePending }),
+      markShownStatesUnknown(stream.journal, position.commit, {
+        commitResults: listMarkedResults(stream, message),
+        mayLeavePending,
+      }),
     );
-  makePossible(stream, { ...position, event }, message);
+  addPossiblePosition(stream, { ...position, event }, message);
 }
 
 /** The marks that the message writes on other commits than the running one. */
-function resultsOf({ destinationType }: StreamState, { event, commit, commitResults }: Message): readonly CommitResult[] {
-  const isMarked = event === "GitRepoRolledBack" && traitsOf(destinationType).marksCommits;
+function listMarkedResults({ destinationType }: StreamState, { event, commit, commitResults }: Message): readonly CommitResult[] {
+  const isMarked = event === "GitRepoRolledBack" && getDestinationTraits(destinationType).marksCommits;
   return isMarked ? [...commitResults, { commit, result: "rolledBack" }] : commitResults;
 }
 
 /** A message is sent only if a stored intent covers it (src/core/delivery/storage/why-intents-are-stored-first.md). */
 export function isIntentStored(stream: StreamState, message: Message): boolean {
-  if (traitsOf(stream.destinationType).repeatsMessage) return stream.stored.messageId === message.id;
+  if (getDestinationTraits(stream.destinationType).repeatsMessage) return stream.stored.messageId === message.id;
   // Store a new mark name before using it, so that its marks can be closed after a crash.
   if (stream.stored.markName !== stream.markName) return false;
   // After a crash, a mark is written again only if the stored journal lists its commit as open. So that must be stored first.
-  const unstored = resultsOf(stream, message).filter((it) => !stream.stored.openCommits.includes(it.commit));
-  if (unstored.some((it) => openCommits(stream.journal).includes(it.commit))) return false;
+  const unstored = listMarkedResults(stream, message).filter((it) => !stream.stored.openCommits.includes(it.commit));
+  if (unstored.some((it) => listRewritableCommits(stream.journal).includes(it.commit))) return false;
   // Likewise, the stored ledger must show that a pull request has a state to report, before that state is sent.
-  const untold = new Set(untoldPullRequests(stream).filter((it) => !stream.stored.untold.includes(it)));
-  if (concernedBy(message).some((it) => untold.has(it.number)) && message.isUnchanged !== true) return false;
-  const position = positionOf(message);
+  const unreported = new Set(listUnreportedPullRequests(stream).filter((it) => !stream.stored.unreported.includes(it)));
+  if (listAffectedPullRequests(message).some((it) => unreported.has(it.number)) && message.isUnchanged !== true) return false;
+  const position = getMessagePosition(message);
   return stream.stored.possible.some((it) => isSamePosition(it, position) && (it.event === "any" || it.event === position.event));
 }
 
@@ -61,8 +64,8 @@ export function isIntentStored(stream: StreamState, message: Message): boolean {
  * The pull requests whose next state will certainly be reported: they have an unreported state, or are still open. Empty unless
  * the destination has marks or comment rows, because only those can show a wrong state after a crash.
  */
-export function untoldPullRequests({ ledger, toldVersion, destinationType }: StreamState): readonly number[] {
-  const { marksCommits, keepsRow } = traitsOf(destinationType);
+export function listUnreportedPullRequests({ ledger, reportedVersion, destinationType }: StreamState): readonly number[] {
+  const { marksCommits, keepsRow } = getDestinationTraits(destinationType);
   if (!marksCommits && !keepsRow) return [];
-  return ledger.entries.flatMap((it) => (it.version > toldVersion || it.state.word === "open" ? [it.number] : []));
+  return ledger.entries.flatMap((it) => (it.version > reportedVersion || it.state.status === "open" ? [it.number] : []));
 }

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Visit } from "../../git/visits.ts";
-import { type Journal, type SeenCommit, emptyJournal, isOpen, showsSuccess } from "../stream/journal.ts";
+import type { ReflogEntry } from "../../git/reflog.ts";
+import { type Journal, type SeenCommit, emptyJournal, isCommitOpen, showsSuccess } from "../stream/journal.ts";
 import { restoreJournal, storeJournal, storedJournal } from "./stored-journal.ts";
 
 const hex = (length: number) => fc.stringMatching(new RegExp(`^[0-9a-f]{${length}}$`));
@@ -10,18 +10,18 @@ const flag = fc.constant(true as const);
 const turn: fc.Arbitrary<SeenCommit> = fc.record(
   {
     commit: fc.oneof(hex(40), hex(64), fc.constantFrom("1.2.3", "*", "a b")),
-    outcome: fc.constantFrom("open", "ran", "ill", "failed"),
+    outcome: fc.constantFrom("open", "ran", "degraded", "failed"),
     shows: fc.constantFrom("", "unknown", "pending", "ended", "deployed", "ran", "failed", "rolledBack", "reverted"),
     change: fc.constantFrom("some", "none"),
     mayHaveComeEarlier: flag,
     isRecovery: flag,
-    isLeftOut: flag,
+    isSkipped: flag,
     isTip: flag,
   },
   { requiredKeys: ["commit", "outcome", "shows"] },
 );
 
-const visit: fc.Arbitrary<Visit> = fc.record({
+const visit: fc.Arbitrary<ReflogEntry> = fc.record({
   commit: fc.oneof(hex(12), fc.constant("a b")),
   ref: fc.constantFrom("", "4cde63"),
   state: fc.constantFrom("ran", "ran", "ran", "seen", "runs"),
@@ -29,10 +29,11 @@ const visit: fc.Arbitrary<Visit> = fc.record({
 
 const journals = fc
   .tuple(fc.uniqueArray(turn, { selector: (it) => it.commit }), fc.array(visit), fc.nat(3))
-  .map(([turns, visits, back]): Journal => ({ ...emptyJournal, turns, visits, runs: turns.at(-1 - back)?.commit ?? "" }));
+  .map(([commits, reflog, back]): Journal => ({ ...emptyJournal, commits, reflog, runs: commits.at(-1 - back)?.commit ?? "" }));
 
-const mayChange = (it: SeenCommit) => isOpen(it) || it.shows === "rolledBack" || it.shows === "failed";
+const mayChange = (it: SeenCommit) => isCommitOpen(it) || it.shows === "rolledBack" || it.shows === "failed";
 const written = (journal: Journal) => storedJournal.parse(JSON.parse(JSON.stringify(storeJournal(journal))));
+const readPlainCommits = (journal: Journal) => restoreJournal({ ...written(journal), packedTurns: undefined }).commits;
 
 test("a journal is restored as it was", () => {
   fc.assert(
@@ -45,12 +46,12 @@ test("a journal is restored as it was", () => {
 test("a release that reads only the plain list finds what it may have to correct, and all from the running commit on", () => {
   fc.assert(
     fc.property(journals, (journal) => {
-      const { turns, runs } = journal;
-      const running = turns.findIndex((it) => it.commit === runs);
-      const needed = turns.filter(
-        (it, index) => mayChange(it) || turns.filter(showsSuccess).slice(-5).includes(it) || index >= running,
+      const { commits, runs } = journal;
+      const running = commits.findIndex((it) => it.commit === runs);
+      const needed = commits.filter(
+        (it, index) => mayChange(it) || commits.filter(showsSuccess).slice(-5).includes(it) || index >= running,
       );
-      expect(written(journal).turns.filter((it) => needed.some(({ commit }) => commit === it.commit))).toEqual(needed);
+      expect(readPlainCommits(journal).filter((it) => needed.some(({ commit }) => commit === it.commit))).toEqual(needed);
     }),
   );
 });

@@ -1,5 +1,5 @@
-import { isFullSha } from "../../git/copies.ts";
-import type { Visit } from "../../git/visits.ts";
+import { isFullSha } from "../../git/cherry-pick-trailers.ts";
+import type { ReflogEntry } from "../../git/reflog.ts";
 import { type Journal, type SeenCommit, showsSuccess } from "../stream/journal.ts";
 
 // Settled commits are most of a journal, and every write carries them. So each is packed into a short string (a "word"), at a
@@ -7,31 +7,33 @@ import { type Journal, type SeenCommit, showsSuccess } from "../stream/journal.t
 // a downgrade the packed commits are merely forgotten early.
 
 /** The stored digits encode indexes into these lists. Only `marks` may grow, and only at its end. */
-const outcomes = ["open", "ran", "ill", "failed"] as const;
+const outcomes = ["open", "ran", "degraded", "failed"] as const;
 const marks = ["", "ended", "deployed", "ran"] as const;
 const changes = [undefined, "some", "none"] as const;
-const flags = ["mayHaveComeEarlier", "isRecovery", "isLeftOut"] as const;
+const flags = ["mayHaveComeEarlier", "isRecovery", "isSkipped"] as const;
 
 /** The placeholder for a turn that is not packed. It refers to the next turn of the plain list. */
-const plain = "*";
+const plainPlaceholder = "*";
 /** This many recent successes stay unpacked, so that the release before this format can still mark them as rolled back. */
 const plainSuccessesMax = 5;
 const codeLength = 2;
 const radix = 36;
 
 /** Packs the journal's settled turns. Each becomes two digits for its state, followed by its commit in base64url. */
-export function packTurns({ turns, runs }: Journal): { turns: readonly SeenCommit[]; packedTurns?: string } {
+export function packSeenCommits({ commits, runs }: Journal): { commits: readonly SeenCommit[]; packedTurns?: string } {
   // The commit before the running commit stays unpacked: a message names it if the running commit fails or is rolled back.
-  const settledCount = turns.findIndex((it) => it.commit === runs) - 1;
-  const lastSuccesses = new Set(turns.filter(showsSuccess).slice(-plainSuccessesMax));
-  const words = turns.map((it, index) => (index < settledCount && !lastSuccesses.has(it) ? wordOf(it) : plain));
-  if (words.every((it) => it === plain)) return { turns };
-  return { turns: turns.filter((_, index) => words[index] === plain), packedTurns: words.join(" ") };
+  const settledCount = commits.findIndex((it) => it.commit === runs) - 1;
+  const lastSuccesses = new Set(commits.filter(showsSuccess).slice(-plainSuccessesMax));
+  const tokens = commits.map((it, index) => (index < settledCount && !lastSuccesses.has(it) ? packCommit(it) : plainPlaceholder));
+  if (tokens.every((it) => it === plainPlaceholder)) return { commits };
+  return { commits: commits.filter((_, index) => tokens[index] === plainPlaceholder), packedTurns: tokens.join(" ") };
 }
 
-export function unpackTurns(packed: string | undefined, turns: readonly SeenCommit[]): readonly SeenCommit[] {
-  const rest = turns.values();
-  const unpacked = (packed?.split(" ") ?? []).flatMap((word) => (word === plain ? rest.next().value : turnOf(word)) ?? []);
+export function unpackSeenCommits(packed: string | undefined, plainCommits: readonly SeenCommit[]): readonly SeenCommit[] {
+  const rest = plainCommits.values();
+  const unpacked = (packed?.split(" ") ?? []).flatMap(
+    (token) => (token === plainPlaceholder ? rest.next().value : unpackCommit(token)) ?? [],
+  );
   return [...unpacked, ...rest];
 }
 
@@ -39,38 +41,39 @@ export function unpackTurns(packed: string | undefined, turns: readonly SeenComm
  * Packs one turn. The tip and a HelmOp's version stay in the plain list. So does a commit with a pending or failed mark, because
  * every release must be able to correct that mark.
  */
-function wordOf(turn: SeenCommit): string {
-  const mark = marks.findIndex((it) => it === turn.shows);
-  if (mark < 0 || turn.isTip === true || !isFullSha(turn.commit)) return plain;
-  const bits = flags.reduce((sum, flag, index) => sum + (turn[flag] === true ? 2 ** index : 0), 0);
-  const state = (mark * changes.length + changes.indexOf(turn.change)) * outcomes.length + outcomes.indexOf(turn.outcome);
+function packCommit(seenCommit: SeenCommit): string {
+  const mark = marks.findIndex((it) => it === seenCommit.shows);
+  if (mark < 0 || seenCommit.isTip === true || !isFullSha(seenCommit.commit)) return plainPlaceholder;
+  const bits = flags.reduce((sum, flag, index) => sum + (seenCommit[flag] === true ? 2 ** index : 0), 0);
+  const state =
+    (mark * changes.length + changes.indexOf(seenCommit.change)) * outcomes.length + outcomes.indexOf(seenCommit.outcome);
   const code = (state * 2 ** flags.length + bits).toString(radix).padStart(codeLength, "0");
-  return code + Buffer.from(turn.commit, "hex").toString("base64url");
+  return code + Buffer.from(seenCommit.commit, "hex").toString("base64url");
 }
 
-function turnOf(word: string): SeenCommit | undefined {
-  const code = Number.parseInt(word.slice(0, codeLength), radix);
+function unpackCommit(token: string): SeenCommit | undefined {
+  const code = Number.parseInt(token.slice(0, codeLength), radix);
   const state = Math.floor(code / 2 ** flags.length);
   const outcome = outcomes[state % outcomes.length];
   const change = changes[Math.floor(state / outcomes.length) % changes.length];
   const shows = marks[Math.floor(state / outcomes.length / changes.length)];
   if (outcome === undefined || shows === undefined) return undefined;
-  const commit = Buffer.from(word.slice(codeLength), "base64url").toString("hex");
-  const set = flags.filter((_, index) => (code & (2 ** index)) !== 0).map((flag) => [flag, true]);
-  return { commit, outcome, shows, ...(change && { change }), ...Object.fromEntries(set) };
+  const commit = Buffer.from(token.slice(codeLength), "base64url").toString("hex");
+  const setFlags = flags.filter((_, index) => (code & (2 ** index)) !== 0).map((flag) => [flag, true]);
+  return { commit, outcome, shows, ...(change && { change }), ...Object.fromEntries(setFlags) };
 }
 
 /** Packs the oldest visits, as long as each ran from the same branch as the next. Only their commits are stored. */
-export function packVisits({ visits }: Journal): { visits?: readonly Visit[]; packedVisits?: string } {
-  const isPlain = ({ commit, ref, state }: Visit, next: Visit | undefined) =>
+export function packReflog({ reflog }: Journal): { reflog?: readonly ReflogEntry[]; packedVisits?: string } {
+  const isPlain = ({ commit, ref, state }: ReflogEntry, next: ReflogEntry | undefined) =>
     state !== "ran" || next?.state !== "ran" || ref !== next.ref || commit.includes(" ");
-  const count = visits?.findIndex((it, index) => isPlain(it, visits[index + 1])) ?? 0;
-  if (visits === undefined || count <= 0) return {};
-  const commits = visits.slice(0, count).map((it) => it.commit);
-  return { visits: visits.slice(count), packedVisits: commits.join(" ") };
+  const count = reflog?.findIndex((it, index) => isPlain(it, reflog[index + 1])) ?? 0;
+  if (reflog === undefined || count <= 0) return {};
+  const commits = reflog.slice(0, count).map((it) => it.commit);
+  return { reflog: reflog.slice(count), packedVisits: commits.join(" ") };
 }
 
-export function unpackVisits(packed: string | undefined, visits: readonly Visit[]): readonly Visit[] {
-  const ref = visits[0]?.ref ?? "";
-  return [...(packed?.split(" ") ?? []).map((commit): Visit => ({ commit, ref, state: "ran" })), ...visits];
+export function unpackReflog(packed: string | undefined, plainEntries: readonly ReflogEntry[]): readonly ReflogEntry[] {
+  const ref = plainEntries[0]?.ref ?? "";
+  return [...(packed?.split(" ") ?? []).map((commit): ReflogEntry => ({ commit, ref, state: "ran" })), ...plainEntries];
 }

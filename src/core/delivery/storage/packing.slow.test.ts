@@ -5,11 +5,11 @@ import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/suppo
 import { step } from "../../../../test/support/samples/step-delivery.ts";
 import { limits } from "../../limits.ts";
 import { deliveryBytesMax } from "../stream/delivery.ts";
-import { consider } from "../../reports/commits/consider.ts";
+import { reconcileStream } from "../../reports/commits/reconcile-stream.ts";
 import type { DeliveryDocument } from "../stream/delivery-document.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
 import { type DeliveryState, newDeliveryState } from "../stream/state.ts";
-import { type DeliveryInput, dueMs } from "../step.ts";
+import { type DeliveryInput, getDeliveryDueMs } from "../step.ts";
 
 const rule = sampleRule("webhook", { order: "every" });
 
@@ -56,7 +56,7 @@ class PiledUp {
   settle(): void {
     for (let turn = 0; turn < 100; turn += 1) {
       this.#answer(false);
-      this.#now = Math.max(this.#now, Math.min(dueMs(this.state), this.#now + 60_000));
+      this.#now = Math.max(this.#now, Math.min(getDeliveryDueMs(this.state), this.#now + 60_000));
       this.#feed(null);
     }
   }
@@ -72,8 +72,8 @@ class PiledUp {
     const gitRepo = sampleGitRepo({ name, uid: `uid-${name}`, commit: `c${this.#commits}` });
     const failure = { kind: "job", message: letter.repeat(size / letter.length), clusters: [] } as const;
     const rollout = sampleRollout(`c${this.#commits}`, "failed", { gitRepo, failure });
-    const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
-    this.#take(consider(this.state, { rule, rollout, memory: "", knowledge }, this.#now).effects);
+    const graph = { relation: () => "ahead" as const, ...withoutLandings };
+    this.#take(reconcileStream(this.state, { rule, rollout, memory: "", graph }, this.#now).effects);
   }
 
   #answer(isDown: boolean): void {
@@ -126,7 +126,7 @@ describe("the packing of streams into Deliveries", () => {
       for (const it of story) piled.happen(it);
       piled.restart();
       const revisions = new Map<string, number>();
-      for (const delivery of new Set(piled.state.deliveryOf.values())) {
+      for (const delivery of new Set(piled.state.deliveryByStream.values())) {
         for (const stream of delivery.streams.values()) {
           expect(revisions.has(stream.identity.gitRepoName)).toBe(false);
           revisions.set(stream.identity.gitRepoName, stream.revision);

@@ -5,15 +5,15 @@ import { modifiedRollout, put } from "../../../../test/support/samples/rollout-i
 import type { GitRepoRecord } from "../../fleet/record.ts";
 import { limits } from "../../limits.ts";
 import type { CoreInput } from "../../step.ts";
-import type { Outcome } from "../stream/outcome.ts";
-import { reportedFailureOf } from "./reported-failure.ts";
+import type { SendOutcome } from "../stream/outcome.ts";
+import { getReportedFailure } from "./reported-failure.ts";
 
 const minuteMs = 60_000;
 /** A Notification's status is written at most every 10 s. */
 const soonMs = 15_000;
 const rollout: Rollout = { gitRepo: "ingress", commit: shaOf("a"), repo: "https://github.com/vendor/addons", clusters: ["c0"] };
-const notInstalled: Outcome = { kind: "park", code: "NotInstalled", reason: "not installed" };
-const down: Outcome = { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 };
+const notInstalled: SendOutcome = { kind: "park", code: "NotInstalled", reason: "not installed" };
+const down: SendOutcome = { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 };
 
 const status = { name: "out", github: { commitStatus: {} } };
 const comment = { name: "out", github: { pullRequestComment: {} } };
@@ -35,7 +35,7 @@ function applyOverride(spec: object): CoreInput {
   return apply({ ...object, metadata, spec: { overrides: "bench", gitRepos: { names: ["ingress"] }, ...spec } });
 }
 
-function startFailing(destination: object, outcome: Outcome): CorePlayer {
+function startFailing(destination: object, outcome: SendOutcome): CorePlayer {
   const player = new CorePlayer();
   player.outcome = ({ message }) => (message.gitRepo.repo === rollout.repo ? outcome : { kind: "delivered" });
   player.answer = (inquiry) => {
@@ -56,7 +56,7 @@ function errorsOf({ state: { delivery }, reports, documents }: CorePlayer): read
   const stored = [...documents.values()].map((it) => it.spec);
   const shows = {
     condition: reports.findLast((it) => it.notification.name === "bench")?.failing !== null,
-    gauge: [...delivery.streams.values()].some((it) => reportedFailureOf(delivery, it) !== ""),
+    gauge: [...delivery.streams.values()].some((it) => getReportedFailure(delivery, it) !== ""),
     Delivery: stored.some((it) => it.failing > 0),
     stuck: stored.flatMap((it) => it.streams).some((it) => "heldBack" in (JSON.parse(it) as object)),
   };

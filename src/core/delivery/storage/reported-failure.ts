@@ -1,7 +1,7 @@
-import { traitsOf } from "../../destination/traits.ts";
-import { isCleanup } from "../stream/cleanup-identity.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
+import { isCleanupStream } from "../stream/cleanup-identity.ts";
 import type { DeliveryState } from "../stream/state.ts";
-import { type StreamState, isPending, isSilenced } from "../stream/stream.ts";
+import { type StreamState, hasPendingMessages, isSendingDisabled } from "../stream/stream.ts";
 
 /**
  * After this many failed writes in a row (some 5 s), waiting messages count as failing. One or two failures are only a conflict
@@ -13,11 +13,11 @@ const saveFailuresMax = 5;
  * True if the stream's errors and waits count, in conditions, gauges and Deliveries. They do not if the stream may not send, or only
  * tidies up a place that is no longer reported to: users have nothing to fix. The last webhooks of a deleted GitRepo do count.
  */
-export function canFail(stream: StreamState): boolean {
+export function canStreamFail(stream: StreamState): boolean {
   const { identity, rule, orphanedFor, destinationType } = stream;
-  if (isCleanup(identity) || rule?.isFormer === true || isSilenced(stream)) return false;
+  if (isCleanupStream(identity) || rule?.isPrevious === true || isSendingDisabled(stream)) return false;
   if (orphanedFor === "") return true;
-  const { marksCommits, keepsRow } = traitsOf(destinationType);
+  const { marksCommits, keepsRow } = getDestinationTraits(destinationType);
   return rule !== null && (orphanedFor === "vacant" || !(marksCommits || keepsRow));
 }
 
@@ -25,26 +25,26 @@ export function canFail(stream: StreamState): boolean {
  * Returns the last error if a message is pending, else the error of the rule's `when`, else why a report is stuck, else "". A
  * withdrawn message no longer counts as failing.
  */
-export function failureOf(stream: StreamState): string {
-  if (!canFail(stream)) return "";
-  return (isPending(stream) ? stream.lastError : "") || stream.conditionError || (stream.stuck?.reason ?? "");
+export function getStreamFailure(stream: StreamState): string {
+  if (!canStreamFail(stream)) return "";
+  return (hasPendingMessages(stream) ? stream.lastError : "") || stream.conditionError || (stream.stuck?.reason ?? "");
 }
 
 /** The failure shown to users, including a refused write. A Delivery never stores that failure: a successful write ends it. */
-export function reportedFailureOf(state: DeliveryState, stream: StreamState): string {
-  return refusedWriteOf(state, stream) || failureOf(stream);
+export function getReportedFailure(state: DeliveryState, stream: StreamState): string {
+  return describeWriteFailure(state, stream) || getStreamFailure(stream);
 }
 
 /** Why the stream's first message cannot be stored, and so is not sent; "" if the write has failed only a few times, or never. */
-export function refusedWriteOf({ deliveryOf }: DeliveryState, stream: StreamState): string {
-  if (!isPending(stream) || stream.front.phase !== "storing") return "";
-  let delivery = deliveryOf.get(stream.key);
-  while (delivery !== undefined && delivery.after !== null) delivery = delivery.after;
-  if (delivery === undefined || !isRefused(delivery)) return "";
-  return `Delivery ${delivery.namespace}/${delivery.name} cannot be written: ${delivery.refusal}`;
+export function describeWriteFailure({ deliveryByStream }: DeliveryState, stream: StreamState): string {
+  if (!hasPendingMessages(stream) || stream.head.phase !== "storing") return "";
+  let delivery = deliveryByStream.get(stream.key);
+  while (delivery !== undefined && delivery.waitsFor !== null) delivery = delivery.waitsFor;
+  if (delivery === undefined || !isWriteFailing(delivery)) return "";
+  return `Delivery ${delivery.namespace}/${delivery.name} cannot be written: ${delivery.writeError}`;
 }
 
 /** True if writing a Delivery has failed often enough to report it to users. */
-export function isRefused({ failures }: { readonly failures: number }): boolean {
+export function isWriteFailing({ failures }: { readonly failures: number }): boolean {
   return failures >= saveFailuresMax;
 }

@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
 import { step } from "../../../../test/support/samples/step-delivery.ts";
 import { savesInFlightMax } from "./storage.ts";
-import { consider } from "../../reports/commits/consider.ts";
-import { dueMs } from "../step.ts";
+import { reconcileStream } from "../../reports/commits/reconcile-stream.ts";
+import { getDeliveryDueMs } from "../step.ts";
 import type { DeliveryEffect } from "../stream/effect.ts";
 import { newDeliveryState } from "../stream/state.ts";
 
@@ -14,12 +14,12 @@ const savesOf = (effects: readonly DeliveryEffect[]) => effects.flatMap((it) => 
 /** Queues one message in each of more Deliveries than may be written at a time. Each destination has its own Delivery. */
 function burst() {
   const state = newDeliveryState("");
-  const knowledge = { relation: () => "ahead" as const, ...withoutLandings };
+  const graph = { relation: () => "ahead" as const, ...withoutLandings };
   const fail = ({ destination = "hook-0", namespace = "shop", commit = "a" }, now: number) => {
     const rule = sampleRule("webhook", { destination });
     const gitRepo = sampleGitRepo({ namespace, uid: namespace, commit });
     for (const phase of ["deploying", "failed"] as const)
-      consider(state, { rule, rollout: sampleRollout(commit, phase, { gitRepo }), memory: "", knowledge }, now);
+      reconcileStream(state, { rule, rollout: sampleRollout(commit, phase, { gitRepo }), memory: "", graph }, now);
   };
   for (let index = 0; index <= savesInFlightMax; index += 1) fail({ destination: `hook-${index}` }, startMs);
   const saves = savesOf(step(state, null, startMs));
@@ -30,7 +30,7 @@ function burst() {
 test("a burst has a bounded number of writes in flight, and the engine rests until one ends", () => {
   const { state, saves } = burst();
   expect(saves).toHaveLength(savesInFlightMax);
-  expect(dueMs(state)).toBe(Infinity);
+  expect(getDeliveryDueMs(state)).toBe(Infinity);
 });
 
 test("a Delivery that changes again does not overtake one that has waited longer", () => {

@@ -1,8 +1,8 @@
 import * as z from "zod";
 import { isSameValue } from "../../fleet/same-record.ts";
 import type { SeenBundle } from "../../pull-requests/ledger.ts";
-import { deflated, inflated } from "../../fleet/deflated.ts";
-import { storedAppName, storedPart } from "./stored-named-apps.ts";
+import { deflateJson, inflateJson } from "../../fleet/deflate-json.ts";
+import { storedAppName, storedBundlePart } from "./stored-named-apps.ts";
 import { storedVersion } from "../../fleet/stored-version.ts";
 
 const content = {
@@ -14,7 +14,7 @@ const content = {
     .optional(),
 };
 
-export const bundleFacts = z.object({
+export const storedBundleFacts = z.object({
   name: z.string(),
   app: storedAppName.optional(),
   revision: z.string(),
@@ -22,7 +22,7 @@ export const bundleFacts = z.object({
   formerDigest: z.string().optional(),
   byVariant: z.record(z.string(), z.array(storedVersion)).optional(),
   stages: z.array(z.string()).optional(),
-  parts: z.array(storedPart.extend(content)).optional(),
+  parts: z.array(storedBundlePart.extend(content)).optional(),
   ownFiles: z.string().optional(),
   sourceLabels: z.record(z.string(), z.string()).optional(),
   keepsResources: z.literal(true).optional(),
@@ -37,23 +37,24 @@ export const plainBundlesMax = 4;
  */
 const packedLengthMax = 65_536;
 
-export const packedBundles = z.string().transform(inflated).pipe(z.array(bundleFacts));
+export const packedBundles = z.string().transform(inflateJson).pipe(z.array(storedBundleFacts));
 
 /** A cache, because every save serializes each stream of a Delivery, and most lists have not changed. */
-const packed = new WeakMap<readonly SeenBundle[], string | undefined>();
+const packedCache = new WeakMap<readonly SeenBundle[], string | undefined>();
 
 /**
  * Compresses the bundles, without their versions if the text would be too long; undefined if it is still too long. Either loss
  * affects only the first rollout after a restart.
  */
 export function packBundles(bundles: readonly SeenBundle[]): string | undefined {
-  const slim = ({ versions: _versions, byVariant: _byVariant, running: _running, parts: _parts, ...it }: SeenBundle) => it;
-  if (!packed.has(bundles)) packed.set(bundles, compress(bundles) ?? compress(bundles.map(slim)));
-  return packed.get(bundles);
+  const stripVersions = ({ versions: _versions, byVariant: _byVariant, running: _running, parts: _parts, ...it }: SeenBundle) =>
+    it;
+  if (!packedCache.has(bundles)) packedCache.set(bundles, compress(bundles) ?? compress(bundles.map(stripVersions)));
+  return packedCache.get(bundles);
 }
 
 function compress(bundles: readonly SeenBundle[]): string | undefined {
-  const text = deflated(bundles);
+  const text = deflateJson(bundles);
   return text.length <= packedLengthMax ? text : undefined;
 }
 
@@ -63,8 +64,8 @@ type Bundles = readonly SeenBundle[] | undefined;
  * The bundles that differ from `base`. A removed bundle is listed with an empty revision. A ledger stores only this difference,
  * because its bundles nearly always equal the bundles of the last success.
  */
-export function differenceTo(base: Bundles, bundles: readonly SeenBundle[]): readonly SeenBundle[] {
-  const [known, names] = [new Map(base?.map((it) => [it.name, it])), new Set(bundles.map((it) => it.name))];
-  const gone = [...known.keys()].filter((it) => !names.has(it)).map((name) => ({ name, revision: "" }));
-  return [...bundles.filter((it) => !isSameValue(it, known.get(it.name))), ...gone];
+export function diffBundles(base: Bundles, bundles: readonly SeenBundle[]): readonly SeenBundle[] {
+  const [baseByName, names] = [new Map(base?.map((it) => [it.name, it])), new Set(bundles.map((it) => it.name))];
+  const removed = [...baseByName.keys()].filter((it) => !names.has(it)).map((name) => ({ name, revision: "" }));
+  return [...bundles.filter((it) => !isSameValue(it, baseByName.get(it.name))), ...removed];
 }

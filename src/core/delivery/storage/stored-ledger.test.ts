@@ -17,10 +17,19 @@ test.each([
   ["fromALaterRelease", undefined],
 ])("the reason %s for an unconfirmed change is read as %s after a restart", (written, read) => {
   const reason = written as UnconfirmedReason;
-  const state = { word: "unconfirmed", reason, commit: "b", ms: 1, ready: 1, total: 1 } as const;
+  const state = { status: "unconfirmed", reason, commit: "b", ms: 1, ready: 1, total: 1 } as const;
   const trace = { hashes: "*,1,0", content: "unknown", unknownReason: reason } as const;
-  const entry = { ...trace, number: 1, commit: "a", place: "inside", cameWith: "a", state, version: 2, details: {} } as const;
+  const entry = {
+    ...trace,
+    number: 1,
+    commit: "a",
+    location: "inside",
+    introducedBy: "a",
+    state,
+    version: 2,
+    details: {},
+  } as const;
   const stored: unknown = JSON.parse(JSON.stringify(storeLedger({ ...emptyLedger, entries: [entry] })));
   const [restored] = restoreLedger(storedLedger.parse(stored)).entries;
-  expect([restored?.state.word, restored?.state.reason, restored?.unknownReason]).toEqual(["unconfirmed", read, read]);
+  expect([restored?.state.status, restored?.state.reason, restored?.unknownReason]).toEqual(["unconfirmed", read, read]);
 });

@@ -2,33 +2,50 @@ import { z } from "zod";
 import type { CommentRow } from "../../message/comment/comment-row.ts";
 import type { Message } from "../../message/message.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
-import { places } from "../../pull-requests/folders.ts";
-import type { Entry, EntryDetails, Matching } from "../../pull-requests/entry.ts";
-import { words } from "../../pull-requests/entry-state.ts";
-import { type Ledger, emptyLedger, isGreen } from "../../pull-requests/ledger.ts";
-import { losses, markUnknown } from "../../pull-requests/trace.ts";
+import { fileLocations } from "../../pull-requests/folders.ts";
+import type { Entry, EntryDetails, PendingMatch } from "../../pull-requests/entry.ts";
+import { entryStatuses } from "../../pull-requests/entry-state.ts";
+import { type Ledger, emptyLedger, isEntrySuccessful } from "../../pull-requests/ledger.ts";
+import { lossKinds, markTraceUnknown } from "../../pull-requests/trace.ts";
 import type { ValueTags } from "../../pull-requests/value-tags.ts";
-import { type BundleFacts, podFaults } from "../../verdict/rollout.ts";
-import { meansDeployed } from "../stream/event-meaning.ts";
-import { withDifference } from "../stream/last-run.ts";
-import { positionOf } from "../stream/receiver-position.ts";
-import { deflated, inflated } from "../../fleet/deflated.ts";
-import { differenceTo, packBundles, packedBundles, plainBundlesMax } from "./stored-bundles.ts";
-import { storedChanges, storedEntryState, storedReason } from "./stored-message.ts";
-import { storedApps, storedPart, storedPlaces } from "./stored-named-apps.ts";
+import { type BundleFacts, podFailureKinds } from "../../verdict/rollout.ts";
+import { isDeployedEvent } from "../stream/event-meaning.ts";
+import { applyBundleDiff } from "../stream/last-run.ts";
+import { getMessagePosition } from "../stream/receiver-position.ts";
+import { deflateJson, inflateJson } from "../../fleet/deflate-json.ts";
+import { diffBundles, packBundles, packedBundles, plainBundlesMax } from "./stored-bundles.ts";
+import { mapFieldNames, type Renamed } from "./field-names.ts";
+import { entryStateNames, storedChanges, storedEntryState, storedReason } from "./stored-message.ts";
+import { storedNamedApps, storedBundlePart, storedPlaces } from "./stored-named-apps.ts";
 import { storedVersion } from "../../fleet/stored-version.ts";
 
 const [text, number] = [z.string(), z.number()];
 
-/** An entry is stored without its nesting. The name of its carrier is `copiedAs` for a cherry-pick, and otherwise `carrier`. */
-type FlatField = Exclude<keyof Entry, "matching" | "details" | "pullRequest"> | keyof Matching | keyof EntryDetails | "copiedAs";
+const ledgerNames = mapFieldNames({ hasHadSeveralBundles: "isDivided", truncatedFolders: "cutFolders" });
+const entryNames = mapFieldNames({
+  ranges: "spans",
+  unhealthyBundles: "troubled",
+  location: "place",
+  isEvaluatedInGroup: "isJudgedInGroup",
+  introducedBy: "cameWith",
+  lastPresentIn: "leftWith",
+  firstSuccess: "ran",
+  isFilteredOut: "isLeftOut",
+});
 
-/** The fields in which an entry differs from `usualEntry`. null stands for a field that is absent. */
-const unusual = z.object({
+/** An entry is stored without its nesting. The name of its carrier is `copiedAs` for a cherry-pick, and otherwise `carrier`. */
+type FlatField =
+  | Exclude<keyof Renamed<Entry, typeof entryNames.table>, "pendingMatch" | "details" | "pullRequest">
+  | keyof PendingMatch
+  | keyof EntryDetails
+  | "copiedAs";
+
+/** The fields in which an entry differs from `createDefaultEntry`. null stands for a field that is absent. */
+const nonDefaultFields = z.object({
   content: z.enum(["whole", "partial", "undone", "unknown"]).optional(),
   unknownReason: storedReason,
   changedBy: text.optional(),
-  loss: z.enum(losses).optional(),
+  loss: z.enum(lossKinds).optional(),
   spans: text.optional(),
   folders: z.array(text).optional(),
   files: z.array(text).optional(),
@@ -38,12 +55,12 @@ const unusual = z.object({
   places: z.record(text, storedPlaces).optional(),
   isShared: z.literal(true).optional(),
   changes: storedChanges.optional(),
-  apps: storedApps.optional(),
+  apps: storedNamedApps.optional(),
   troubled: z.array(z.object({ name: text, cluster: text, resourceCount: number, formerDigest: text.optional() })).optional(),
-  cause: z.object({ text, podFault: z.enum(podFaults).optional() }).optional(),
+  cause: z.object({ text, podFault: z.enum(podFailureKinds).optional() }).optional(),
   carrier: text.optional(),
   copiedAs: text.optional(),
-  place: z.enum(places).optional(),
+  place: z.enum(fileLocations).optional(),
   impact: z.enum(["own", "none"]).nullish(),
   isJudgedInGroup: z.literal(true).optional(),
   cameWith: text.optional(),
@@ -55,14 +72,14 @@ const unusual = z.object({
 } satisfies Record<Exclude<FlatField, "number" | "commit" | "version" | "hashes">, z.ZodType>);
 
 /**
- * An entry is stored as a tuple (`usualEntry` names its elements). A Delivery holds up to some hundred entries, and the names of
- * their fields would be longer than the values.
+ * An entry is stored as a tuple (`createDefaultEntry` names its elements). A Delivery holds up to some hundred entries, and the
+ * names of their fields would be longer than the values.
  */
-const storedEntry = z.tuple([number, text, z.enum(words), number, number, number, text, unusual]);
+const storedEntry = z.tuple([number, text, z.enum(entryStatuses), number, number, number, text, nonDefaultFields]);
 type StoredEntry = z.infer<typeof storedEntry>;
 
 const tagged = { optionIds: z.array(text), tags: z.array(storedVersion) };
-const bundleTags = z.array(z.object({ name: text, ...tagged, parts: z.array(storedPart.extend(tagged)).optional() }));
+const bundleTags = z.array(z.object({ name: text, ...tagged, parts: z.array(storedBundlePart.extend(tagged)).optional() }));
 const placedTags = z.array(storedVersion.extend({ folder: text.optional(), file: text.optional() }));
 const valueTags = z.object({
   before: bundleTags,
@@ -79,40 +96,40 @@ export const storedLedger = z.object({
   isResumed: z.literal(true).optional(),
   isDivided: z.literal(true).optional(),
   cutFolders: z.array(text).optional(),
-  entries: text.transform((it) => (it === "" ? [] : inflated(it))).pipe(z.array(storedEntry)),
+  entries: text.transform((it) => (it === "" ? [] : inflateJson(it))).pipe(z.array(storedEntry)),
   tags: valueTags.optional(),
-  packedTags: text.transform(inflated).pipe(valueTags).optional(),
-  /** The bundles that differ from the last success (`differenceTo`); null if the ledger's bundles are not known. */
+  packedTags: text.transform(inflateJson).pipe(valueTags).optional(),
+  /** The bundles that differ from the last success (`diffBundles`); null if the ledger's bundles are not known. */
   bundles: packedBundles.nullish(),
-} satisfies Record<keyof Ledger | "packedTags", z.ZodType>);
+} satisfies Record<keyof Renamed<Ledger, typeof ledgerNames.table> | "packedTags", z.ZodType>);
 
 /** Enough for the tags of some 1,500 bundles. A longer text is not stored, so a restart loses the tags. */
 const packedTagsMax = 49_152;
 
 /** Caches, because every save serializes each stream of a Delivery, and most ledgers and entries have not changed. */
-const [packedEntries, stored] = [new WeakMap<Ledger["entries"], string>(), new WeakMap<Entry, unknown>()];
+const [packedEntries, storedEntryCache] = [new WeakMap<Ledger["entries"], string>(), new WeakMap<Entry, unknown>()];
 
 /** Serializes a ledger. `ran` has the bundles of the stream's last success, which are not stored twice. */
 export function storeLedger(ledger: Ledger, ran?: readonly BundleFacts[]): unknown {
-  const entries = packedEntries.get(ledger.entries) ?? packed(ledger.entries);
+  const entries = packedEntries.get(ledger.entries) ?? packEntries(ledger.entries);
   packedEntries.set(ledger.entries, entries);
   const { tags } = ledger;
   const hasManyTags = tags !== undefined && (tags.ran ?? tags.before).length > plainBundlesMax;
-  const packedTags = hasManyTags && { tags: undefined, packedTags: [deflated(tags)].find((it) => it.length <= packedTagsMax) };
-  return { ...ledger, entries, ...packedTags, bundles: storeBundles(ledger, ran) };
+  const packedTags = hasManyTags && { tags: undefined, packedTags: [deflateJson(tags)].find((it) => it.length <= packedTagsMax) };
+  return { ...ledgerNames.store(ledger), entries, ...packedTags, bundles: storeBundles(ledger, ran) };
 }
 
 function storeBundles({ bundles, entries }: Ledger, ran: readonly BundleFacts[] | undefined): string | null | undefined {
   if (bundles === undefined) return ran === undefined || entries.length === 0 ? undefined : null;
   const isBaseStored = ran === undefined || ran.length <= plainBundlesMax || packBundles(ran) !== undefined;
-  const difference = differenceTo(ran, bundles);
+  const difference = diffBundles(ran, bundles);
   return difference.length === 0 ? undefined : (isBaseStored && packBundles(difference)) || null;
 }
 
 /** Compresses the entries to less than half their size. They are two thirds of an old stream, and every write carries them. */
-function packed(entries: readonly Entry[]): string {
+function packEntries(entries: readonly Entry[]): string {
   if (entries.length === 0) return "";
-  return deflated(entries.map((it) => stored.get(it) ?? storeEntry(it)));
+  return deflateJson(entries.map((it) => storedEntryCache.get(it) ?? storeEntry(it)));
 }
 
 export function restoreLedger(
@@ -120,10 +137,10 @@ export function restoreLedger(
   ran?: readonly BundleFacts[],
 ): Ledger {
   return {
-    ...ledger,
+    ...ledgerNames.restore(ledger),
     entries: ledger.entries.map(restoreEntry),
     ...(packedTags && { tags: packedTags }),
-    ...(bundles !== null && { bundles: withDifference(ran, bundles) }),
+    ...(bundles !== null && { bundles: applyBundleDiff(ran, bundles) }),
   };
 }
 
@@ -131,19 +148,19 @@ export function restoreLedger(
  * An entry with the default values, which are not stored. Most entries changed the GitRepo's own files, and reached their state
  * with their own commit, on every cluster.
  */
-function usualEntry([number, commit, word, version, ms, total, hashes]: StoredEntry): Entry {
-  const state = { word, commit, ms, ready: total, total };
-  const ran = isGreen(state) ? { version, ms } : undefined;
+function createDefaultEntry([number, commit, status, version, ms, total, hashes]: StoredEntry): Entry {
+  const state = { status, commit, ms, ready: total, total };
+  const firstSuccess = isEntrySuccessful(state) ? { version, ms } : undefined;
   return {
     number,
     commit,
     version,
     hashes,
     content: "whole",
-    place: "inside",
+    location: "inside",
     impact: "own",
-    cameWith: commit,
-    ran,
+    introducedBy: commit,
+    firstSuccess,
     state,
     details: {},
   };
@@ -151,45 +168,49 @@ function usualEntry([number, commit, word, version, ms, total, hashes]: StoredEn
 
 function storeEntry(entry: Entry): unknown {
   const { state } = entry;
-  const list: StoredEntry = [entry.number, entry.commit, state.word, entry.version, state.ms, state.total, entry.hashes, {}];
-  const usual = usualEntry(list);
-  const ofState = differences(state, usual.state);
-  const text = [
-    ...list.slice(0, -1),
-    { ...differences(flatFields(entry), flatFields(usual)), ...(Object.keys(ofState).length > 0 && { state: ofState }) },
+  const base: StoredEntry = [entry.number, entry.commit, state.status, entry.version, state.ms, state.total, entry.hashes, {}];
+  const defaults = createDefaultEntry(base);
+  const stateDiff = entryStateNames.store(diffFields(state, defaults.state));
+  const tuple = [
+    ...base.slice(0, -1),
+    {
+      ...entryNames.store(diffFields(flattenEntry(entry), flattenEntry(defaults))),
+      ...(Object.keys(stateDiff).length > 0 && { state: stateDiff }),
+    },
   ];
-  stored.set(entry, text);
-  return text;
+  storedEntryCache.set(entry, tuple);
+  return tuple;
 }
 
-function flatFields({ pullRequest: _pullRequest, state: _state, carrier, matching, details, ...fields }: Entry): object {
-  return { ...fields, ...matching, ...details, [carrier?.isCopy ? "copiedAs" : "carrier"]: carrier?.name };
+function flattenEntry({ pullRequest: _pullRequest, state: _state, carrier, pendingMatch, details, ...fields }: Entry): object {
+  return { ...fields, ...pendingMatch, ...details, [carrier?.isCopy ? "copiedAs" : "carrier"]: carrier?.name };
 }
 
-function restoreEntry(list: StoredEntry): Entry {
-  const usual = usualEntry(list);
-  const { impact = usual.impact, ran = usual.ran, state, copiedAs, carrier = copiedAs, ...flat } = list[7];
+function restoreEntry(tuple: StoredEntry): Entry {
+  const defaults = createDefaultEntry(tuple);
+  const stored = entryNames.restore(tuple[7]);
+  const { impact = defaults.impact, firstSuccess = defaults.firstSuccess, state, copiedAs, carrier = copiedAs, ...flat } = stored;
   const { folders, files, appliedTo, changes, apps, cause, movedOut, ...fields } = flat;
   return {
-    ...usual,
+    ...defaults,
     ...fields,
     carrier: carrier === undefined ? undefined : { name: carrier, isCopy: copiedAs !== undefined },
-    matching: folders && { folders, files, appliedTo },
+    pendingMatch: folders && { folders, files, appliedTo },
     details: { changes, apps, cause, movedOut } satisfies Record<keyof EntryDetails, unknown>,
     impact: impact ?? undefined,
-    ran: ran ?? undefined,
-    state: { ...usual.state, ...state },
+    firstSuccess: firstSuccess ?? undefined,
+    state: { ...defaults.state, ...entryStateNames.restore(state ?? {}) },
   } as Entry;
 }
 
-function differences(one: Readonly<Record<string, unknown>> | object, usual: object): object {
-  const [own, other] = [new Map(Object.entries(one)), new Map(Object.entries(usual))];
+function diffFields(one: Readonly<Record<string, unknown>> | object, defaults: object): object {
+  const [own, other] = [new Map(Object.entries(one)), new Map(Object.entries(defaults))];
   const keys = [...new Set([...own.keys(), ...other.keys()])].filter((it) => !isSameValue(own.get(it), other.get(it)));
   return Object.fromEntries(keys.map((it) => [it, own.get(it) ?? null]));
 }
 
 /** The fields that an earlier version of Signalman stored instead of a ledger. */
-interface Former {
+interface LegacyLedgerFields {
   readonly deployedCommit: string;
   /** For each cluster that successes left out, the last commit that was reported before. The longest absence comes first. */
   readonly missed: readonly { readonly after: string }[];
@@ -203,27 +224,27 @@ interface Former {
  * Builds a ledger from an earlier version's fields. It begins at the last success, so that pull requests are found again if they
  * have no outcome yet or a cluster has missed them. Queued successes get the version 1, and reported entries get 0.
  */
-export function ledgerOf({ deployedCommit: deployed, missed, queue, deployedRow, touched }: Former): Ledger {
+export function buildLegacyLedger({ deployedCommit: deployed, missed, queue, deployedRow, touched }: LegacyLedgerFields): Ledger {
   const { commit: at = deployed, updatedMs: ms = 0, total = 0, ready = 0, owners = [] } = deployedRow ?? {};
-  const untraced = (entry: Entry): Entry => ({ ...entry, ...markUnknown(entry, undefined) });
-  const told = touched.map((number) => {
-    const entry = usualEntry([number, "", owners.includes(number) ? "deployed" : "unconfirmed", 0, ms, total, "", {}]);
-    return untraced({ ...entry, state: { ...entry.state, commit: deployedRow?.rolledBackTo || at, ready } });
+  const withUnknownTrace = (entry: Entry): Entry => ({ ...entry, ...markTraceUnknown(entry, undefined) });
+  const reported = touched.map((number) => {
+    const entry = createDefaultEntry([number, "", owners.includes(number) ? "deployed" : "unconfirmed", 0, ms, total, "", {}]);
+    return withUnknownTrace({ ...entry, state: { ...entry.state, commit: deployedRow?.rolledBackTo || at, ready } });
   });
-  const successes = queue.filter((it) => meansDeployed(it.event));
+  const successes = queue.filter((it) => isDeployedEvent(it.event));
   const waiting = successes.flatMap(({ event, commit, pullRequests, createdMs, rollout }) =>
     (event === "GitRepoReady" ? pullRequests : []).map((it) => {
-      const entry = usualEntry([it.number, it.mergeCommit, "deployed", 1, createdMs, rollout.clusters.total, "", {}]);
-      return untraced({ ...entry, state: { ...entry.state, commit } });
+      const entry = createDefaultEntry([it.number, it.mergeCommit, "deployed", 1, createdMs, rollout.clusters.total, "", {}]);
+      return withUnknownTrace({ ...entry, state: { ...entry.state, commit } });
     }),
   );
   const last = successes.at(-1);
-  const commit = last === undefined ? missed[0]?.after || deployed : positionOf(last).commit;
+  const commit = last === undefined ? missed[0]?.after || deployed : getMessagePosition(last).commit;
   return {
     ...emptyLedger,
     commit,
     runs: commit,
     isResumed: true,
-    entries: [...new Map([...told, ...waiting].map((it) => [it.number, it])).values()],
+    entries: [...new Map([...reported, ...waiting].map((it) => [it.number, it])).values()],
   };
 }

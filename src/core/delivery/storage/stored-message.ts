@@ -1,9 +1,9 @@
 import { z } from "zod";
 import type { CommitText } from "../../git/relation.ts";
-import { type ForHistory, type GateTime, storedPartOf } from "../../message/history/for-history.ts";
+import { type HistoryData, type GateTime, pickStoredHistoryData } from "../../message/history/history-data.ts";
 import type { Message, MessageGitRepo, MessageRollout, NamedPullRequest } from "../../message/message.ts";
-import { type EntryState, words } from "../../pull-requests/entry-state.ts";
-import type { BundleChange, Changes } from "../../verdict/bundles/bundle-changes.ts";
+import { type EntryState, entryStatuses } from "../../pull-requests/entry-state.ts";
+import type { BundleChange, RolloutChanges } from "../../verdict/bundles/bundle-changes.ts";
 import { eventTypes } from "../../event-schema/event-types.ts";
 import {
   type ClusterCounts,
@@ -12,13 +12,14 @@ import {
   type Reason,
   type Remedy,
   type RolloutKey,
-  podFaults,
+  podFailureKinds,
 } from "../../verdict/rollout.ts";
 import { hostNames } from "../../destination/host-names.ts";
-import { storedAppName, storedAppNews, storedApps, storedPlaces, storedStage } from "./stored-named-apps.ts";
+import { storedAppName, storedAppUpdate, storedNamedApps, storedPlaces, storedStage } from "./stored-named-apps.ts";
+import { mapFieldNames, type Renamed } from "./field-names.ts";
 import type { Shape } from "./shape.ts";
 import { storedVersion } from "../../fleet/stored-version.ts";
-import { type FormerLists, withFormerLists } from "../../former/message-lists.ts";
+import { type LegacyPullRequestLists, migrateLegacyLists } from "../../legacy/message-lists.ts";
 import { unconfirmedReasons } from "../../pull-requests/unconfirmed.ts";
 
 const text = z.string();
@@ -32,8 +33,15 @@ export const storedRemedies = z.array(z.object({ bundle: text, yaml: text } sati
 /** A reason from a later release is dropped, so that the rest of the stream stays readable. */
 export const storedReason = z.enum(unconfirmedReasons).optional().catch(undefined);
 
+export const entryStateNames = mapFieldNames({
+  status: "word",
+  otherFailingApps: "failingBeside",
+  isRevertPending: "isUnderWay",
+  rollback: "departure",
+});
+
 export const storedEntryState = z.object({
-  word: z.enum(words),
+  word: z.enum(entryStatuses),
   commit: text,
   ms: number,
   ready: number,
@@ -59,11 +67,11 @@ export const storedEntryState = z.object({
       isDrift: z.literal(true).optional(),
     })
     .optional(),
-  crash: z.object({ bundle: text, fault: z.enum(podFaults), text }).optional(),
+  crash: z.object({ bundle: text, fault: z.enum(podFailureKinds), text }).optional(),
   reason: storedReason,
   isUnderWay: z.literal(true).optional(),
   departure: z.object({ from: text, how: z.enum(["rollback", "rewrite", "switch"]) }).optional(),
-} satisfies Shape<EntryState>);
+} satisfies Shape<Renamed<EntryState, typeof entryStateNames.table>>);
 
 const storedPullRequest = z.looseObject({
   number,
@@ -81,16 +89,23 @@ const storedPullRequest = z.looseObject({
 } satisfies Shape<Omit<NamedPullRequest, "isCopy" | "impact"> & { part: string }>);
 
 /** The stored name of `impact` is `part`. */
-export const namedPullRequest = storedPullRequest.transform(({ part, ...it }) => ({ ...it, ...(part && { impact: part }) }));
-const storePullRequest = ({ impact, ...it }: NamedPullRequest) => ({ ...it, part: impact });
+export const storedNamedPullRequest = storedPullRequest.transform(({ part, state, ...it }) => ({
+  ...it,
+  ...(state && { state: entryStateNames.restore(state) }),
+  ...(part && { impact: part }),
+}));
 
-/** The lists that an earlier version of Signalman, which had no ledger, stored in place of `alsoConcerned`. */
-const formerLists = z.object({
-  arrivedPullRequests: z.array(namedPullRequest).optional(),
+export function storePullRequest({ impact, ...it }: NamedPullRequest): object {
+  return { ...it, state: it.state && entryStateNames.store(it.state), part: impact };
+}
+
+/** The lists that an earlier version of Signalman, which had no ledger, stored in place of `alsoAffected`. */
+const legacyLists = z.object({
+  arrivedPullRequests: z.array(storedNamedPullRequest).optional(),
   departed: z
-    .object({ commit: text, pullRequests: z.array(namedPullRequest), isSwitched: z.literal(true).optional() })
+    .object({ commit: text, pullRequests: z.array(storedNamedPullRequest), isSwitched: z.literal(true).optional() })
     .optional(),
-  reverts: z.array(z.object({ byName: text, pullRequest: namedPullRequest.optional() })).optional(),
+  reverts: z.array(z.object({ byName: text, pullRequest: storedNamedPullRequest.optional() })).optional(),
 });
 
 const bundleChanges = z.array(
@@ -112,7 +127,7 @@ export const storedChanges = z.object({
   addedCount: number,
   changedCount: number,
   removedCount: number,
-} satisfies Shape<Changes>);
+} satisfies Shape<RolloutChanges>);
 
 export const storedGateTime = z.object({
   commit: text,
@@ -188,6 +203,8 @@ const rollout = z.looseObject({
     .optional(),
 } satisfies Shape<Omit<MessageRollout, "confirming"> & { holding: boolean }>);
 
+const messageNames = mapFieldNames({ appUpdate: "appNews", sharedUpdate: "sharedNews", alsoAffected: "alsoConcerned" });
+
 /** A message in a Delivery. A user or another version may have written it, so it is invalid without the fields the core reads. */
 export const storedMessage = z.looseObject({
   id: text,
@@ -219,13 +236,13 @@ export const storedMessage = z.looseObject({
   cluster: named.extend({ apps: texts.optional(), appCount: number.optional() }).optional(),
   bundle: named.optional(),
   rollout,
-  apps: storedApps.optional(),
-  appNews: storedAppNews.optional(),
+  apps: storedNamedApps.optional(),
+  appNews: storedAppUpdate.optional(),
   sharedNews: z.object({ cause: text, alertKey: text.optional() }).optional(),
   failing: texts.optional(),
-  pullRequests: z.array(namedPullRequest),
+  pullRequests: z.array(storedNamedPullRequest),
   pullRequestsPending: z.literal(true).optional(),
-  alsoConcerned: z.array(namedPullRequest).optional(),
+  alsoConcerned: z.array(storedNamedPullRequest).optional(),
   ledgerVersion: number.optional(),
   blamed: texts.optional(),
   listsCulprits: z.boolean().optional(),
@@ -244,11 +261,11 @@ export const storedMessage = z.looseObject({
       gate: storedGateTime.optional(),
       paths: texts.optional(),
       versions: z.array(storedVersion).optional(),
-      pushes: z.array(namedPullRequest).optional(),
-      lastChange: namedPullRequest.optional(),
+      pushes: z.array(storedNamedPullRequest).optional(),
+      lastChange: storedNamedPullRequest.optional(),
       mergedMs: z.record(text, number).optional(),
       isCommitIdle: z.literal(true).optional(),
-    } satisfies Shape<Omit<ForHistory, "clusters" | "bundles" | "causes" | "isOtherContent" | "unapplied" | "blockedBy">>)
+    } satisfies Shape<Omit<HistoryData, "clusters" | "bundles" | "causes" | "isOtherContent" | "unapplied" | "blockedBy">>)
     .optional(),
   endedIn: event.optional(),
   unheard: text.optional(),
@@ -258,7 +275,10 @@ export const storedMessage = z.looseObject({
   isUnchanged: z.literal(true).optional(),
   isRestated: z.literal(true).optional(),
 } satisfies Shape<
-  Omit<Message, "isTrial" | "runningUnreported" | "gate" | "own" | "sharedWith" | "boardUrl" | "joined" | "commitResults"> & {
+  Omit<
+    Renamed<Message, typeof messageNames.table>,
+    "isTest" | "runningUnreported" | "gate" | "own" | "sharedWith" | "boardUrl" | "joined" | "commitResults"
+  > & {
     unheard: string;
     fates: unknown;
   }
@@ -271,16 +291,16 @@ export function storeMessage({
   rollout: { confirming, ...rollout },
   ...message
 }: Message): unknown {
-  const { pullRequests, alsoConcerned, forHistory } = message;
-  return {
+  const { pullRequests, alsoAffected, forHistory } = message;
+  return messageNames.store({
     ...message,
     pullRequests: pullRequests.map(storePullRequest),
-    alsoConcerned: alsoConcerned?.map(storePullRequest),
-    forHistory: forHistory && { ...storedPartOf(forHistory), pushes: forHistory.pushes?.map(storePullRequest) },
+    alsoAffected: alsoAffected?.map(storePullRequest),
+    forHistory: forHistory && { ...pickStoredHistoryData(forHistory), pushes: forHistory.pushes?.map(storePullRequest) },
     rollout: { ...rollout, holding: confirming },
     unheard: runningUnreported,
     fates: commitResults.map(({ result, ...it }) => ({ ...it, fate: result })),
-  };
+  });
 }
 
 export function restoreMessage({
@@ -290,8 +310,13 @@ export function restoreMessage({
   ...stored
 }: z.infer<typeof storedMessage>): Message {
   const commitResults = fates.map(({ fate, ...it }) => ({ ...it, result: fate }));
-  const read = { ...stored, commitResults, rollout: { ...rollout, confirming: holding } };
-  const { arrivedPullRequests: _arrived, departed: _departed, reverts: _reverts, ...own } = read as typeof read & FormerLists;
-  const message = withFormerLists(own as Message, formerLists.safeParse(stored).data ?? {});
+  const restored = { ...messageNames.restore(stored), commitResults, rollout: { ...rollout, confirming: holding } };
+  const {
+    arrivedPullRequests: _arrived,
+    departed: _departed,
+    reverts: _reverts,
+    ...own
+  } = restored as typeof restored & LegacyPullRequestLists;
+  const message = migrateLegacyLists(own as Message, legacyLists.safeParse(stored).data ?? {});
   return unheard === undefined ? message : { ...message, runningUnreported: unheard };
 }

@@ -1,12 +1,12 @@
 import { z } from "zod";
-import type { AppIdentity } from "../../app/apps-on.ts";
+import type { AppIdentity } from "../../app/app-resolver.ts";
 import type { AppName } from "../../fleet/record.ts";
-import { type AppNews, removals } from "../../message/app-news.ts";
-import type { NamedApp, NamedApps, NamedPlaces } from "../../verdict/bundles/named-apps.ts";
-import { podFaults } from "../../verdict/rollout.ts";
-import { harms } from "../../event-schema/app-data.ts";
+import { type AppUpdate, removalKinds } from "../../message/app-update.ts";
+import type { NamedApp, NamedApps, NamedLocation } from "../../verdict/bundles/named-apps.ts";
+import { podFailureKinds } from "../../verdict/rollout.ts";
+import { failureSeverities } from "../../event-schema/app-data.ts";
 import type { Shape } from "./shape.ts";
-import type { Part, Places, Stage } from "../../verdict/stage.ts";
+import type { BundlePart, ClusterSelection, Stage } from "../../verdict/stage.ts";
 
 const [text, number] = [z.string(), z.number()];
 
@@ -26,16 +26,16 @@ export const storedPlaces = z.object({
   stages: texts,
   ...clusterChoice,
   partly: z.array(z.object({ stage: text, ...clusterChoice })).optional(),
-} satisfies Shape<Places>);
+} satisfies Shape<ClusterSelection>);
 
-export const storedPart = z.object({ stage: text.optional(), clusters: texts.optional() } satisfies Shape<Part>);
+export const storedBundlePart = z.object({ stage: text.optional(), clusters: texts.optional() } satisfies Shape<BundlePart>);
 
 const namedPlaces = z.object({
   stages: texts,
   count: number,
   clusters: texts,
   partly: z.array(z.object({ stage: text, count: number, total: number, clusters: texts })).optional(),
-} satisfies Shape<NamedPlaces>);
+} satisfies Shape<NamedLocation>);
 
 const version = {
   version: text.optional(),
@@ -56,7 +56,7 @@ const namedApp = z.object({
   byStage: z.array(z.object({ stages: texts, ...version })).optional(),
 } satisfies Shape<NamedApp>);
 
-export const storedApps = z.object({
+export const storedNamedApps = z.object({
   commit: text,
   listed: z.array(namedApp).min(1),
   more: number.optional(),
@@ -70,7 +70,7 @@ export const storedApps = z.object({
   isUnchanged: z.literal(true).optional(),
 } satisfies Shape<NamedApps>);
 
-export const storedIdentity = z.object({
+export const storedAppIdentity = z.object({
   bundle: text,
   name: text,
   namespace: text,
@@ -78,11 +78,11 @@ export const storedIdentity = z.object({
   labels: z.record(text, text).optional(),
 } satisfies Shape<AppIdentity>);
 
-export const storedAppNews = z.object({
+export const storedAppUpdate = z.object({
   alertKey: text,
   cause: text.optional(),
   server: text.optional(),
-  listed: z.array(storedIdentity).min(1),
+  listed: z.array(storedAppIdentity).min(1),
   listedStages: z.array(z.array(text)).optional(),
   count: number,
   pushes: z.array(z.object({ commit: text, firstLine: text, author: text })),
@@ -90,11 +90,11 @@ export const storedAppNews = z.object({
   isStillFailing: z.literal(true).optional(),
   reverted: texts.optional(),
   restores: z.enum(["version", "content"]).optional(),
-  harm: z.enum(harms).optional(),
-  podFault: z.enum(podFaults).optional(),
+  harm: z.enum(failureSeverities).optional(),
+  podFault: z.enum(podFailureKinds).optional(),
   isReduced: z.literal(true).optional(),
   isStillEdited: z.literal(true).optional(),
   mayHaveMoved: z.literal(true).optional(),
-  removal: z.enum(removals).optional(),
+  removal: z.enum(removalKinds).optional(),
   remark: text.optional(),
-} satisfies Shape<AppNews>);
+} satisfies Shape<AppUpdate>);

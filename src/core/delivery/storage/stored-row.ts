@@ -1,9 +1,9 @@
 import * as z from "zod";
 import type { CommentRow } from "../../message/comment/comment-row.ts";
-import { namedPullRequest, storedChanges, storedRemedies } from "./stored-message.ts";
-import { storedApps } from "./stored-named-apps.ts";
+import { storedNamedPullRequest, storedChanges, storedRemedies, storePullRequest } from "./stored-message.ts";
+import { storedNamedApps } from "./stored-named-apps.ts";
 import type { Shape } from "./shape.ts";
-import { detailIn, headlineOf } from "../../former/row-headline.ts";
+import { parseLegacyHeadline, formatLegacyHeadline } from "../../legacy/row-headline.ts";
 
 const [text, number] = [z.string(), z.number()];
 const texts = z.array(text);
@@ -32,9 +32,9 @@ export const storedRow = z.looseObject({
   isSwitched: z.literal(true).optional(),
   owners: z.array(number).optional(),
   changes: storedChanges.optional(),
-  apps: storedApps.optional(),
+  apps: storedNamedApps.optional(),
   remedies: storedRemedies.optional(),
-  previewOf: namedPullRequest.optional(),
+  previewOf: storedNamedPullRequest.optional(),
   ready: number,
   total: number,
   offline: number,
@@ -54,22 +54,22 @@ export const storedRow = z.looseObject({
     | "unconfirmedReason"
     | "podFault"
     | "hasRun"
-    | "formerCause"
+    | "previousCause"
     | "moves"
-    | "remarks"
-    | "isAlarming"
+    | "notes"
+    | "needsAnnouncement"
     | "link"
-    | "whole"
-    | "appNameOf"
+    | "gitRepoApp"
+    | "getAppName"
   >
 >);
 
-export function storeRow(row: CommentRow | null): unknown {
-  return row && { ...row, headline: headlineOf(row) };
+export function storeCommentRow(row: CommentRow | null): unknown {
+  return row && { ...row, previewOf: row.previewOf && storePullRequest(row.previewOf), headline: formatLegacyHeadline(row) };
 }
 
-export function restoreRow(stored: z.infer<typeof storedRow> | null): CommentRow | null {
+export function restoreCommentRow(stored: z.infer<typeof storedRow> | null): CommentRow | null {
   if (stored === null) return null;
-  const { headline = "", detail = detailIn(headline, stored), ...row } = stored;
+  const { headline = "", detail = parseLegacyHeadline(headline, stored), ...row } = stored;
   return { ...row, ...(detail && { detail }) } as CommentRow;
 }

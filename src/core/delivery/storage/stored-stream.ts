@@ -1,26 +1,26 @@
-import { isAboutRollouts } from "../stream/followed.ts";
+import { isAboutRollouts } from "../stream/followed-subjects.ts";
 import { z } from "zod";
-import { addressWithoutCredentials, withoutCredentials } from "../../fleet/without-credentials.ts";
+import { stripUrlCredentials, stripCredentials } from "../../fleet/strip-credentials.ts";
 import { gateSchema } from "../../gate/gate.ts";
 import { storedAccount } from "../../destination/account.ts";
 import { hostKindNames } from "../../destination/kinds.ts";
 import { followUpScopes } from "../../destination/kinds/webhook-config.ts";
 import type { Message } from "../../message/message.ts";
-import { meansFailed } from "../stream/event-meaning.ts";
-import { possiblePositions } from "../stream/receiver-position.ts";
-import { traitsOf } from "../../destination/traits.ts";
-import { restoreApps, storeApps, storedToldApps } from "./stored-apps.ts";
-import { journalOf, restoreJournal, storeJournal, storedJournal } from "./stored-journal.ts";
-import { rereadErrors } from "../../former/stream-errors.ts";
+import { isFailureEvent } from "../stream/event-meaning.ts";
+import { listPossiblePositions } from "../stream/receiver-position.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
+import { restoreReportedApps, storeReportedApps, storedReportedApps } from "./stored-apps.ts";
+import { buildLegacyJournal, restoreJournal, storeJournal, storedJournal } from "./stored-journal.ts";
+import { sanitizeLegacyErrors } from "../../legacy/stream-errors.ts";
 import { restoreMessage, storeMessage, storedMessage } from "./stored-message.ts";
-import { untoldPullRequests } from "./intent.ts";
-import { ledgerOf, restoreLedger, storeLedger, storedLedger } from "./stored-ledger.ts";
-import { openCommits } from "../stream/journal.ts";
+import { listUnreportedPullRequests } from "./intent.ts";
+import { buildLegacyLedger, restoreLedger, storeLedger, storedLedger } from "./stored-ledger.ts";
+import { listRewritableCommits } from "../stream/journal.ts";
 import { type StreamState, newStream } from "../stream/stream.ts";
 import { parseJson } from "../../fleet/raw-value.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { storedAppName } from "./stored-named-apps.ts";
-import { restoreRow, storeRow, storedRow } from "./stored-row.ts";
+import { restoreCommentRow, storeCommentRow, storedRow } from "./stored-row.ts";
 
 const storedPosition = z.object({
   epoch: z.number(),
@@ -75,7 +75,7 @@ const storedStream = z.object({
   deployed: z.string(),
   unheard: z.string().default(""),
   hasOpenFailure: z.boolean().default(false),
-  // Absent in an earlier version's data; `journalOf` then builds it.
+  // Absent in an earlier version's data; `buildLegacyJournal` then builds it.
   history: storedJournal.optional(),
   sequence: z.number(),
   installation: z.string().default(""),
@@ -87,9 +87,9 @@ const storedStream = z.object({
   shownCauseId: z.string().optional(),
   failing: z.array(z.string()).optional(),
   shownCluster: z.string().optional(),
-  apps: storedToldApps.optional(),
+  apps: storedReportedApps.optional(),
   row: storedRow.nullable(),
-  // These two are only in an earlier version's data; `ledgerOf` then builds the ledger.
+  // These two are only in an earlier version's data; `buildLegacyLedger` then builds the ledger.
   missed: z.array(z.object({ after: z.string() })).default([]),
   touched: z.array(z.number()).default([]),
   ledger: storedLedger.optional(),
@@ -119,7 +119,7 @@ const storedStream = z.object({
  */
 export function storeStream(stream: StreamState): string {
   // Another shard may take over the stream only when no message is in flight.
-  const isStillOurs = stream.orphanedFor === "moved" && stream.front.phase === "sending";
+  const isStillOurs = stream.orphanedFor === "moved" && stream.head.phase === "sending";
   const stored: Readonly<Record<Exclude<keyof z.infer<typeof storedStream>, "missed" | "touched">, unknown>> = {
     identity: stream.identity,
     gitRepoUid: stream.gitRepoUid,
@@ -141,7 +141,7 @@ export function storeStream(stream: StreamState): string {
     history: storeJournal(stream.journal),
     sequence: stream.sequence,
     installation: stream.installation || undefined,
-    queue: keptQueue(stream).map(storeMessage),
+    queue: selectMessagesToStore(stream).map(storeMessage),
     unanswered: stream.unanswered && storeMessage(stream.unanswered),
     triedSinceMs: stream.triedSinceMs,
     shownText: stream.shownText,
@@ -149,12 +149,12 @@ export function storeStream(stream: StreamState): string {
     shownCauseId: stream.shownCauseId,
     failing: stream.failing,
     shownCluster: stream.shownCluster,
-    apps: stream.apps && storeApps(stream.apps, stream.journal.lastRun?.bundles),
+    apps: stream.apps && storeReportedApps(stream.apps, stream.journal.lastRun?.bundles),
     // The stored format has no state "removed". That row is no longer needed anyway.
-    row: stream.row?.state === "removed" ? null : storeRow(stream.row),
+    row: stream.row?.state === "removed" ? null : storeCommentRow(stream.row),
     ledger: isAboutRollouts(stream.identity) ? storeLedger(stream.ledger, stream.journal.lastRun?.bundles) : undefined,
-    told: stream.toldVersion || undefined,
-    deployedRow: storeRow(stream.deployedRow),
+    told: stream.reportedVersion || undefined,
+    deployedRow: storeCommentRow(stream.deployedRow),
     thread: stream.thread ?? undefined,
     alerted: stream.alerted,
     sharedAlert: stream.sharedAlert,
@@ -171,12 +171,12 @@ export function storeStream(stream: StreamState): string {
 }
 
 /** The value that `stream.stored` gets if a write of the current state succeeds. */
-export function storedNow(stream: StreamState): StreamState["stored"] {
+export function snapshotIntents(stream: StreamState): StreamState["stored"] {
   const { possible, journal, markName, queue, sequence } = stream;
   return {
     possible: possible.map((it) => ({ ...it })),
-    openCommits: openCommits(journal),
-    untold: untoldPullRequests(stream),
+    openCommits: listRewritableCommits(journal),
+    unreported: listUnreportedPullRequests(stream),
     markName,
     messageId: queue[0]?.id ?? "",
     sequence,
@@ -192,32 +192,33 @@ export function restoreStream(text: string): StreamState | null {
   if (parsed === null) return null;
   const { deployed, missed, touched, ledger, told, apps, heldBack, ...rest } = parsed;
   const { unheard, rollout, queue, unanswered, errorsRead, history, row, deployedRow, ...stored } = rest;
-  const journal = history === undefined ? journalOf(JSON.parse(text)) : restoreJournal(history);
+  const journal = history === undefined ? buildLegacyJournal(JSON.parse(text)) : restoreJournal(history);
   const stream: StreamState = {
     ...newStream(stored.identity),
     ...({ ...stored, journal } as Pick<StreamState, keyof typeof stored | "journal">),
     stuck: heldBack,
-    row: restoreRow(row),
-    deployedRow: restoreRow(deployedRow),
-    ...(apps && { apps: restoreApps(apps, journal.lastRun?.bundles) }),
+    row: restoreCommentRow(row),
+    deployedRow: restoreCommentRow(deployedRow),
+    ...(apps && { apps: restoreReportedApps(apps, journal.lastRun?.bundles) }),
     deployedCommit: deployed,
-    toldVersion: told,
+    reportedVersion: told,
     runningUnreported: unheard,
     rolloutMemory: rollout,
     queue: queue.map(restoreMessage),
     unanswered: unanswered && restoreMessage(unanswered),
   };
   // An earlier version did not store `hasOpenFailure`, so it is derived from the positions.
-  const mayHaveFailed = stream.runningUnreported === "" && possiblePositions(stream).some((it) => meansFailed(it.event));
+  const mayHaveFailed = stream.runningUnreported === "" && listPossiblePositions(stream).some((it) => isFailureEvent(it.event));
   return {
     ...stream,
-    ledger: ledger === undefined ? ledgerOf({ ...stream, missed, touched }) : restoreLedger(ledger, journal.lastRun?.bundles),
-    ...(errorsRead !== true && rereadErrors(stream)),
+    ledger:
+      ledger === undefined ? buildLegacyLedger({ ...stream, missed, touched }) : restoreLedger(ledger, journal.lastRun?.bundles),
+    ...(errorsRead !== true && sanitizeLegacyErrors(stream)),
     hasOpenFailure: stream.hasOpenFailure || mayHaveFailed,
     // Loaded intents cover no message: until our first write, a former Lease holder's late write can still remove them.
     stored: { ...stream.stored, sequence: stream.sequence },
     // The former process may have sent the first message.
-    front: { ...stream.front, verify: stream.possible.length > 0, leftMs: stream.queue[0]?.createdMs ?? 0 },
+    head: { ...stream.head, verify: stream.possible.length > 0, sentMs: stream.queue[0]?.createdMs ?? 0 },
   };
 }
 
@@ -228,10 +229,10 @@ export function restoreStream(text: string): StreamState | null {
 function parseStored(text: string): z.infer<typeof storedStream> | null {
   const { data } = storedStream.safeParse(parseJson(text));
   if (data === undefined) return null;
-  const repo = addressWithoutCredentials(data.repo);
+  const repo = stripUrlCredentials(data.repo);
   const addresses = [data.repo, data.unanswered?.gitRepo.repo ?? "", ...data.queue.map(({ gitRepo }) => gitRepo.repo)];
-  if (addresses.every((it) => addressWithoutCredentials(it) === it)) return data;
-  const clean = storedStream.safeParse(parseJson(withoutCredentials(text))).data;
+  if (addresses.every((it) => stripUrlCredentials(it) === it)) return data;
+  const clean = storedStream.safeParse(parseJson(stripCredentials(text))).data;
   return clean === undefined ? null : { ...clean, repo };
 }
 
@@ -240,8 +241,8 @@ function parseStored(text: string): z.infer<typeof storedStream> | null {
  * `latest`, marks and comments are derived again, so only `repeatsMessage` destinations store messages. They store the first
  * message if it may be in flight, to repeat its id and body, and a removal, which cannot be composed again.
  */
-function keptQueue(stream: StreamState): readonly Message[] {
+function selectMessagesToStore(stream: StreamState): readonly Message[] {
   if (stream.rule === null || stream.rule.order === "every") return stream.queue;
-  if (!traitsOf(stream.destinationType).repeatsMessage) return [];
+  if (!getDestinationTraits(stream.destinationType).repeatsMessage) return [];
   return stream.queue.filter((it, index) => (index === 0 && it.id !== "") || it.event.endsWith("Removed"));
 }

@@ -1,13 +1,13 @@
-import type { Address, Endpoints } from "./endpoint.ts";
+import type { EndpointAddress, Endpoints } from "./endpoint.ts";
 import type { StreamState } from "./stream.ts";
-import { Wakes } from "./wakes.ts";
+import { WakeTimers } from "./wake-timers.ts";
 
 interface Entry {
   readonly stream: StreamState;
   /** Grows with each added stream. Of two equally urgent messages, the one that has waited longer is sent first. */
-  readonly place: number;
+  readonly order: number;
   /** The timers among which the stream last slept. While the stream is awake, its time there is Infinity. */
-  sleepsIn: Wakes<Entry> | null;
+  timers: WakeTimers<Entry> | null;
   lane: Lane | null;
 }
 
@@ -16,10 +16,10 @@ interface Entry {
  * visited together.
  */
 interface Lane {
-  readonly address: Address;
+  readonly address: EndpointAddress;
   readonly entries: Set<Entry>;
   /** The endpoint's state at the last visit; "" if one of the streams has become due or has left since. */
-  seen: string;
+  endpointState: string;
 }
 
 /**
@@ -29,14 +29,14 @@ interface Lane {
  */
 export class ActiveStreams {
   readonly #endpoints: Endpoints;
-  /** A WeakMap stays fast when the same streams enter and leave it often (see `Wakes.replace`). */
+  /** A WeakMap stays fast when the same streams enter and leave it often (see `WakeTimers.replace`). */
   readonly #entries = new WeakMap<StreamState, Entry>();
   readonly #awake = new Set<Entry>();
-  readonly #sleeping = new Wakes<Entry>();
+  readonly #sleeping = new WakeTimers<Entry>();
   /** The lines and the side lanes, by endpoint. */
-  readonly #lines = new Map<string, { readonly address: Address; readonly wakes: Wakes<Entry> }>();
+  readonly #waitlists = new Map<string, { readonly address: EndpointAddress; readonly wakes: WakeTimers<Entry> }>();
   readonly #lanes = new Map<string, Lane>();
-  #places = 0;
+  #nextOrder = 0;
 
   constructor(endpoints: Endpoints) {
     this.#endpoints = endpoints;
@@ -49,20 +49,20 @@ export class ActiveStreams {
   /** The time when the first stream that is not awake becomes due; Infinity if an input must come first. */
   get soonestMs(): number {
     let next = this.#sleeping.soonestMs;
-    for (const { address, wakes } of this.#lines.values())
-      next = Math.min(next, Math.max(wakes.soonestMs, this.#endpoints.roomFromMs(address)));
+    for (const { address, wakes } of this.#waitlists.values())
+      next = Math.min(next, Math.max(wakes.soonestMs, this.#endpoints.getAvailableMs(address)));
     return next;
   }
 
   add(stream: StreamState): void {
-    if (!this.#entries.has(stream)) this.#entries.set(stream, { stream, place: this.#places++, sleepsIn: null, lane: null });
+    if (!this.#entries.has(stream)) this.#entries.set(stream, { stream, order: this.#nextOrder++, timers: null, lane: null });
     this.wake(stream);
   }
 
   delete(stream: StreamState): void {
     const entry = this.#entries.get(stream);
     if (entry === undefined) return;
-    entry.sleepsIn?.delete(entry);
+    entry.timers?.delete(entry);
     this.#changeLane(entry, null);
     this.#awake.delete(entry);
     this.#entries.delete(stream);
@@ -72,58 +72,58 @@ export class ActiveStreams {
   wake(stream: StreamState): void {
     const entry = this.#entries.get(stream);
     if (entry === undefined) return;
-    entry.sleepsIn?.replace(entry, Infinity);
+    entry.timers?.replace(entry, Infinity);
     this.#awake.add(entry);
   }
 
   /** Lets an awake stream sleep until `untilMs`. With an `address`, it sleeps on until that endpoint can take a request. */
-  sleep(stream: StreamState, untilMs: number, address?: Address): void {
+  sleep(stream: StreamState, untilMs: number, address?: EndpointAddress): void {
     const entry = this.#entries.get(stream);
     if (entry === undefined || !this.#awake.delete(entry)) return;
-    const wakes = address === undefined ? this.#sleeping : this.#lineOf(address);
-    if (entry.sleepsIn !== wakes) entry.sleepsIn?.delete(entry);
-    entry.sleepsIn = wakes;
+    const wakes = address === undefined ? this.#sleeping : this.#getWaitlist(address);
+    if (entry.timers !== wakes) entry.timers?.delete(entry);
+    entry.timers = wakes;
     wakes.replace(entry, untilMs);
   }
 
-  /** The streams to visit now, in the order in which they were added. `laneOf` gives a stream's side lane, or null. */
-  takeDue(now: number, laneOf: (stream: StreamState) => Address | null): readonly StreamState[] {
-    for (const { stream } of this.#sleeping.due(now)) this.wake(stream);
-    for (const entry of this.#awake) this.#changeLane(entry, laneOf(entry.stream));
+  /** The streams to visit now, in the order in which they were added. `getLane` gives a stream's side lane, or null. */
+  takeDue(now: number, getLane: (stream: StreamState) => EndpointAddress | null): readonly StreamState[] {
+    for (const { stream } of this.#sleeping.listDue(now)) this.wake(stream);
+    for (const entry of this.#awake) this.#changeLane(entry, getLane(entry.stream));
     const due = [...this.#awake];
-    for (const [endpoint, { address, wakes }] of this.#lines) {
-      if (wakes.size === 0) this.#lines.delete(endpoint);
-      else if (this.#endpoints.roomFromMs(address) <= now) for (const entry of wakes.due(now)) due.push(entry);
+    for (const [endpoint, { address, wakes }] of this.#waitlists) {
+      if (wakes.size === 0) this.#waitlists.delete(endpoint);
+      else if (this.#endpoints.getAvailableMs(address) <= now) for (const entry of wakes.listDue(now)) due.push(entry);
     }
-    for (const { lane } of due) if (lane !== null) lane.seen = "";
+    for (const { lane } of due) if (lane !== null) lane.endpointState = "";
     const entries = due.filter((it) => it.lane === null).concat(this.#takeDueLanes());
-    return entries.sort((a, b) => a.place - b.place).map((it) => it.stream);
+    return entries.sort((a, b) => a.order - b.order).map((it) => it.stream);
   }
 
   #takeDueLanes(): readonly Entry[] {
     const due: Entry[] = [];
     for (const [endpoint, lane] of this.#lanes) {
-      const seen = `${this.#endpoints.roomFromMs(lane.address)} ${this.#endpoints.hindranceOf(lane.address)?.isOverBudget}`;
-      if (seen !== lane.seen) for (const entry of lane.entries) due.push(entry);
-      lane.seen = seen;
+      const endpointState = `${this.#endpoints.getAvailableMs(lane.address)} ${this.#endpoints.getPauseReason(lane.address)?.isOverBudget}`;
+      if (endpointState !== lane.endpointState) for (const entry of lane.entries) due.push(entry);
+      lane.endpointState = endpointState;
       if (lane.entries.size === 0) this.#lanes.delete(endpoint);
     }
     return due;
   }
 
-  #lineOf(address: Address): Wakes<Entry> {
-    const line = this.#lines.get(address.endpoint) ?? { address, wakes: new Wakes<Entry>() };
-    this.#lines.set(address.endpoint, line);
-    return line.wakes;
+  #getWaitlist(address: EndpointAddress): WakeTimers<Entry> {
+    const waitlist = this.#waitlists.get(address.endpoint) ?? { address, wakes: new WakeTimers<Entry>() };
+    this.#waitlists.set(address.endpoint, waitlist);
+    return waitlist.wakes;
   }
 
-  #changeLane(entry: Entry, address: Address | null): void {
+  #changeLane(entry: Entry, address: EndpointAddress | null): void {
     if (entry.lane?.address.endpoint === address?.endpoint) return;
-    if (entry.lane !== null) entry.lane.seen = "";
+    if (entry.lane !== null) entry.lane.endpointState = "";
     entry.lane?.entries.delete(entry);
     entry.lane = null;
     if (address === null) return;
-    entry.lane = this.#lanes.get(address.endpoint) ?? { address, entries: new Set(), seen: "" };
+    entry.lane = this.#lanes.get(address.endpoint) ?? { address, entries: new Set(), endpointState: "" };
     entry.lane.entries.add(entry);
     this.#lanes.set(address.endpoint, entry.lane);
   }

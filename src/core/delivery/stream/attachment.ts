@@ -5,7 +5,7 @@ import type { HostAccount } from "../../destination/account.ts";
 import { type Change, changeStream } from "./change.ts";
 
 /** What a stream reports on, and where. The name and account of its marks outlive the rule, so the marks can still be closed. */
-export interface Attachment {
+export interface StreamAttachment {
   /** The GitRepo's uid and repository. If only the uid changes (a recreated GitRepo), the stream continues in a new epoch. */
   readonly gitRepoUid: string;
   readonly repo: string;
@@ -21,7 +21,9 @@ export interface Attachment {
   /** null until a Notification that has this destination is seen; afterwards the last rule that was in force. */
   readonly rule: Rule | null;
   readonly destinationType: DestinationConfig["type"] | "";
-  /** The name of the stream's marks (`markNameOf`), or "" if it has none. After a rename, the old pending marks are closed. */
+  /**
+   * The name of the stream's marks (`getRuleMarkName`), or "" if it has none. After a rename, the old pending marks are closed.
+   */
   readonly markName: string;
   /** The account that wrote the marks (`Rule.account`), kept for closing them. */
   readonly account: HostAccount | null;
@@ -29,28 +31,31 @@ export interface Attachment {
   readonly owner: string;
 }
 
-const change: Change<Attachment> = changeStream;
+const change: Change<StreamAttachment> = changeStream;
 
-export function followGitRepo(stream: Attachment, { uid, repo, app }: Pick<GitRepoRecord, "uid" | "repo" | "app">): void {
+export function attachGitRepo(stream: StreamAttachment, { uid, repo, app }: Pick<GitRepoRecord, "uid" | "repo" | "app">): void {
   change(stream, { gitRepoUid: uid, repo, app });
 }
 
-export function followMembers(stream: Attachment, { memberUids, shownBy }: Pick<Attachment, "memberUids" | "shownBy">): void {
+export function attachGroupMembers(
+  stream: StreamAttachment,
+  { memberUids, shownBy }: Pick<StreamAttachment, "memberUids" | "shownBy">,
+): void {
   change(stream, { memberUids, shownBy });
 }
 
 /** Attaches the stream to the rule. A stream about rollouts also passes the name of its marks. */
-export function followRule(stream: Attachment, rule: Rule, markName?: string): void {
+export function attachRule(stream: StreamAttachment, rule: Rule, markName?: string): void {
   change(stream, { rule, destinationType: rule.config.type, owner: rule.owner ?? "" });
   if (markName !== undefined) change(stream, { markName, account: rule.account });
 }
 
 /** Sets the rule for an orphan's remaining messages. The type, name and account of its marks do not change. */
-export function finishByRule(stream: Attachment, rule: Rule | null): void {
+export function setOrphanRule(stream: StreamAttachment, rule: Rule | null): void {
   change(stream, { rule });
 }
 
 /** Sets the account that closes the stream's marks. The rule is cleared, because it names the former account. */
-export function replaceAccount(stream: Attachment, account: Attachment["account"]): void {
+export function replaceStreamAccount(stream: StreamAttachment, account: StreamAttachment["account"]): void {
   change(stream, { account, rule: null });
 }

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { backoffMs } from "./backoff.ts";
+import { computeBackoffMs } from "./backoff.ts";
 
 const waits = fc.record({
   failures: fc.integer({ min: 1, max: 10_000 }),
@@ -20,7 +20,7 @@ describe("backoffMs", () => {
   test("is between half of and the whole of a pause that doubles, at most maxMs, however often it failed", () => {
     fc.assert(
       fc.property(waits, (wait) => {
-        const pauseMs = backoffMs(wait.failures, wait.seed, wait);
+        const pauseMs = computeBackoffMs(wait.failures, wait.seed, wait);
         expect(Number.isInteger(pauseMs)).toBe(true);
         expect(pauseMs).toBeGreaterThanOrEqual(Math.floor(wholeMs(wait) / 2));
         expect(pauseMs).toBeLessThanOrEqual(wholeMs(wait));
@@ -30,8 +30,8 @@ describe("backoffMs", () => {
 
   test("is the same for the same waiter, and spreads different ones over the whole span", () => {
     const wait = { failures: 4, minMs: 1_000, maxMs: 900_000 };
-    const pauses = Array.from({ length: 1_000 }, (_, index) => backoffMs(wait.failures, `stream ${index}`, wait));
-    expect(pauses).toEqual(Array.from({ length: 1_000 }, (_, index) => backoffMs(wait.failures, `stream ${index}`, wait)));
+    const pauses = Array.from({ length: 1_000 }, (_, index) => computeBackoffMs(wait.failures, `stream ${index}`, wait));
+    expect(pauses).toEqual(Array.from({ length: 1_000 }, (_, index) => computeBackoffMs(wait.failures, `stream ${index}`, wait)));
     for (const [from, to] of [
       [4_000, 5_000],
       [5_000, 6_000],

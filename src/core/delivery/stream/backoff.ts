@@ -5,8 +5,8 @@ import { hash } from "node:crypto";
  *
  * The core has no randomness: the jitter is a hash of `seed` and `failures`, so different seeds get different pauses.
  */
-export function backoffMs(failures: number, seed: string, { minMs, maxMs }: { minMs: number; maxMs: number }): number {
-  const wholeMs = Math.min(minMs * 2 ** Math.min(failures - 1, 30), maxMs);
+export function computeBackoffMs(failures: number, seed: string, { minMs, maxMs }: { minMs: number; maxMs: number }): number {
+  const fullMs = Math.min(minMs * 2 ** Math.min(failures - 1, 30), maxMs);
   const random = hash("sha256", `${seed} ${failures}`, "buffer").readUInt32BE(0) / 2 ** 32;
-  return Math.round(wholeMs / 2 + (wholeMs / 2) * random);
+  return Math.round(fullMs / 2 + (fullMs / 2) * random);
 }

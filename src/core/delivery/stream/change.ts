@@ -8,11 +8,11 @@ export type Change<Group> = (stream: Group, fields: Partial<Group>) => void;
 const listeners = new WeakMap<object, () => void>();
 
 /** Calls `listener` after each change of the stream. So a step can skip all streams that have not changed. */
-export function onChange(stream: object, listener: () => void): void {
+export function addStreamListener(stream: object, listener: () => void): void {
   listeners.set(stream, listener);
 }
 
-export function stopListening(stream: object): void {
+export function removeStreamListener(stream: object): void {
   listeners.delete(stream);
 }
 

@@ -10,7 +10,7 @@ export const deliveryBytesMax = 81_920;
 /** An acknowledgement that no other write carries is written after this quiet time. */
 export const acknowledgementFlushMs = 1_000;
 /** The longest delay of a write for commits that changed nothing, and for a history, which ignores a repeated message. */
-export const unhurriedFlushMs = 3_600_000;
+export const lazyFlushMs = 3_600_000;
 
 /**
  * One Delivery in memory.
@@ -24,7 +24,7 @@ export interface Delivery extends DeliveryGroup {
   /** The number of the Delivery within its group, from 1. The name ends with it. */
   readonly part: number;
   /** The order in which this process made or loaded its Deliveries. If two are due at once, the older is written first. */
-  readonly place: number;
+  readonly order: number;
   readonly streams: Map<string, StreamState>;
   /** The time of the unsaved change that is due first; Infinity if the Delivery is clean. */
   dirtySinceMs: number;
@@ -36,13 +36,13 @@ export interface Delivery extends DeliveryGroup {
   notBeforeMs: number;
   /** The number of writes that failed in a row, and the reason of the last failure; 0 and "" after a success. */
   failures: number;
-  refusal: string;
+  writeError: string;
   /** The size of its streams when they were last serialized. A full Delivery takes no new streams. */
   bytes: number;
   /** Digests of content that this process loaded or may have written. A conflict with such content has nothing to adopt. */
-  ours: readonly string[];
+  ownDigests: readonly string[];
   /** The new Delivery of a split. It must be stored before this Delivery is written without the streams that moved. */
-  after: Delivery | null;
+  waitsFor: Delivery | null;
 }
 
 /**
@@ -56,7 +56,7 @@ const fillBytes = 32_768;
  */
 const sharedStreamBytesMax = 6_144;
 
-export function digest(streams: readonly string[]): string {
+export function digestStreams(streams: readonly string[]): string {
   return hash("sha256", streams.join("\n"), "base64url");
 }
 
@@ -68,13 +68,13 @@ export interface DeliveryGroup {
 }
 
 /** The key of a group of Deliveries: one Notification × destination × GitRepo namespace × shard. */
-export function deliveryGroup({ notification, destination, namespace, shard }: DeliveryGroup): string {
+export function getDeliveryGroupKey({ notification, destination, namespace, shard }: DeliveryGroup): string {
   return [notification.kind, notification.namespace, notification.name, destination, namespace, shard].join("/");
 }
 
-export function newDelivery(group: DeliveryGroup, part: number): Omit<Delivery, "place"> {
+export function newDelivery(group: DeliveryGroup, part: number): Omit<Delivery, "order"> {
   const { notification, destination, namespace, shard } = group;
-  const shortHash = hash("sha256", deliveryGroup(group), "hex").slice(0, 8);
+  const shortHash = hash("sha256", getDeliveryGroupKey(group), "hex").slice(0, 8);
   const readable = `${notification.name}-${destination}`
     .toLowerCase()
     .replaceAll(/[^a-z0-9-]/g, "-")
@@ -94,28 +94,28 @@ export function newDelivery(group: DeliveryGroup, part: number): Omit<Delivery, 
     saving: null,
     notBeforeMs: 0,
     failures: 0,
-    refusal: "",
+    writeError: "",
     bytes: 0,
-    ours: [],
-    after: null,
+    ownDigests: [],
+    waitsFor: null,
   };
 }
 
 /** Moves the newer half of the streams to `to`, which is stored first: a crash in between leaves two copies, never none. */
-export function split(delivery: Delivery, to: Delivery): void {
+export function splitDelivery(delivery: Delivery, to: Delivery): void {
   for (const [key, stream] of [...delivery.streams].slice(Math.ceil(delivery.streams.size / 2))) {
     delivery.streams.delete(key);
     to.streams.set(key, stream);
   }
-  delivery.after = to;
+  delivery.waitsFor = to;
 }
 
 /** True if the Delivery must be split. A single stream always fits (`queuedBytesMax`). */
-export function isOverfull(delivery: Delivery): boolean {
+export function isDeliveryOverfull(delivery: Delivery): boolean {
   return (delivery.bytes > deliveryBytesMax || hasLargeStreams(delivery)) && delivery.streams.size > 1;
 }
 
-export function hasSpace(delivery: Delivery): boolean {
+export function hasSpaceForStream(delivery: Delivery): boolean {
   return delivery.bytes < fillBytes && !hasLargeStreams(delivery);
 }
 
@@ -123,9 +123,11 @@ function hasLargeStreams({ bytes, streams }: Delivery): boolean {
   return bytes > Math.max(streams.size, 1) * sharedStreamBytesMax;
 }
 
-/** The time to write the Delivery; Infinity if it is clean or must wait for a write. `isEnding` makes every write urgent. */
-export function saveDueMs(delivery: Delivery, { isEnding }: { isEnding: boolean }): number {
-  if (delivery.saving !== null || delivery.dirtySinceMs === Infinity || delivery.after !== null) return Infinity;
-  const quietMs = delivery.isUrgent || isEnding ? 0 : delivery.flushMs;
+/**
+ * The time to write the Delivery; Infinity if it is clean or must wait for a write. `isShuttingDown` makes every write urgent.
+ */
+export function getSaveDueMs(delivery: Delivery, { isShuttingDown }: { isShuttingDown: boolean }): number {
+  if (delivery.saving !== null || delivery.dirtySinceMs === Infinity || delivery.waitsFor !== null) return Infinity;
+  const quietMs = delivery.isUrgent || isShuttingDown ? 0 : delivery.flushMs;
   return Math.max(delivery.dirtySinceMs + quietMs, delivery.notBeforeMs);
 }

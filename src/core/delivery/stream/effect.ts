@@ -1,53 +1,52 @@
 import type { Message } from "../../message/message.ts";
-import type { Thread } from "../../message/webhook/webhook-thread.ts";
+import type { WebhookThread } from "../../message/webhook/webhook-thread.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { DeliveryDocument } from "./delivery-document.ts";
-import type { Outcome, ParkCode } from "./outcome.ts";
+import type { SendOutcome, ParkCode } from "./outcome.ts";
 
 /**
  * An action for the engine. The contract on the order of effects:
  *
- * 1. A `send` is returned only after the `saved` input that covers it, so the engine may send at once.
- * 2. Effects of one call of `step` are independent: they may run in any order, or at the same time.
- * 3. Every `save`, `remove` and `send` is answered by exactly one input (`saved`/`saveConflicted`/`saveFailed`, `sent`). Until
- *    then, `step` returns no second effect for the same Delivery or stream.
- * 4. No effect runs after the Lease's deadline: the engine aborts its requests and forgets the state. A new holder starts from
- *    the stored state.
+ * 1. A `send` is returned only after the `saved` input that covers it, so the engine may send at once. 2. Effects of one call of
+ * `step` are independent: they may run in any order, or at the same time. 3. Every `save`, `remove` and `send` is answered by
+ * exactly one input (`saved`/`saveConflicted`/`recordSaveFailure`, `sent`). Until then, `step` returns no second effect for the
+ * same Delivery or stream. 4. No effect runs after the Lease's deadline: the engine aborts its requests and forgets the state. A
+ * new holder starts from the stored state.
  */
 export type DeliveryEffect =
   | { readonly kind: "save"; readonly document: DeliveryDocument }
   | { readonly kind: "remove"; readonly namespace: string; readonly name: string }
   | { readonly kind: "send"; readonly send: Send }
-  | { readonly kind: "note"; readonly note: Note };
+  | { readonly kind: "note"; readonly note: DeliveryNote };
 
-interface AboutMessage {
+interface MessageRef {
   readonly stream: string;
   readonly rule: Rule;
   readonly message: Message;
 }
 
-export interface Send extends AboutMessage {
+export interface Send extends MessageRef {
   /** True if an earlier try may have arrived. */
   readonly verify: boolean;
   /** True if a pending status at the receiver is not overwritten with another one, because only its wording may differ. */
   readonly keepsPending?: boolean;
   /** Set if `message` is made of the stored messages of several streams. The one answer counts for them all. */
-  readonly parts?: readonly AboutMessage[];
+  readonly parts?: readonly MessageRef[];
   /** What the last delivered message left for follow-ups. */
-  readonly thread?: Thread;
+  readonly thread?: WebhookThread;
   /** For a webhook with `perCommit`: the commits that the receiver may show as pending. */
   readonly pendingCommits?: readonly string[];
 }
 
 /** A decision with its reason. engine/notes.ts turns it into metrics, logs and Kubernetes events. */
-export type Note =
+export type DeliveryNote =
   | { readonly kind: "dropped"; readonly stream: string; readonly commit: string; readonly reason: "behind" | "diverged" }
   | { readonly kind: "superseded" | "fellOff"; readonly stream: string; readonly count: number }
-  /** `remark` is set if the message can never be shown, see `Outcome`. */
-  | (AboutMessage & Omit<Extract<Outcome, { kind: "delivered" }>, "thread">)
+  /** `remark` is set if the message can never be shown, see `SendOutcome`. */
+  | (MessageRef & Omit<Extract<SendOutcome, { kind: "delivered" }>, "thread">)
   /** undecided: the rule's `when` could not be evaluated, so the message is not sent. */
-  | (AboutMessage & { readonly kind: "undecided" | "retried" | "unknown" | "abandoned"; readonly reason: string })
-  | (AboutMessage & { readonly kind: "parked"; readonly code: ParkCode; readonly reason: string })
+  | (MessageRef & { readonly kind: "undecided" | "retried" | "unknown" | "abandoned"; readonly reason: string })
+  | (MessageRef & { readonly kind: "parked"; readonly code: ParkCode; readonly reason: string })
   /**
    * A GitRepo came from another shard. taken: it continues here · awaited: the other shard has not released it yet · forced: that
    * shard's process is gone and will never release it · unread: that shard's stored streams could not be read.
@@ -70,6 +69,6 @@ export type Note =
     };
 
 /** The note on messages that will never be sent, if there are any. */
-export function noteUnsent(kind: "superseded" | "fellOff", stream: string, count: number): DeliveryEffect[] {
+export function createUnsentNote(kind: "superseded" | "fellOff", stream: string, count: number): DeliveryEffect[] {
   return count === 0 ? [] : [{ kind: "note", note: { kind, stream, count } }];
 }

@@ -5,20 +5,20 @@ import { sampleWebhook } from "../../../../test/support/samples/webhook.ts";
 import type { Rule, WebhookConfig } from "../../notification/rule.ts";
 import { limits } from "../../limits.ts";
 import {
-  type Address,
+  type EndpointAddress,
   Endpoints,
-  addressOf,
+  getRuleAddress,
   unknownHostInFlightMax,
   breakerFailures,
   breakerPauseMaxMs,
   endpointsMax,
 } from "./endpoint.ts";
-import type { Outcome } from "./outcome.ts";
+import type { SendOutcome } from "./outcome.ts";
 
 const secret = { namespace: "fleet-default", name: "hook", key: "url" };
 
 const addressOfWebhook = (fields: Partial<WebhookConfig>) =>
-  addressOf(sampleRule("webhook", { config: { ...sampleWebhook, ...fields } }), "");
+  getRuleAddress(sampleRule("webhook", { config: { ...sampleWebhook, ...fields } }), "");
 
 test.each([
   ["https://hooks.example.com/a/b?c#d", "host https://hooks.example.com"],
@@ -51,13 +51,14 @@ test("each token at one URL has its own pauses and failures, and all share the h
 });
 
 test("a tenant's webhooks take neither pauses nor places from the platform's, whatever their URLs", () => {
-  const ofTenant = (url: string) => addressOf(sampleRule("webhook", { config: { ...sampleWebhook, url }, owner: "team-a" }), "");
+  const ofTenant = (url: string) =>
+    getRuleAddress(sampleRule("webhook", { config: { ...sampleWebhook, url }, owner: "team-a" }), "");
   const endpoints = new Endpoints();
   const same = ofTenant(sampleWebhook.url);
   endpoints.begin(same);
-  endpoints.settle(same, { kind: "retry", reason: "429", notBeforeMs: 600_000, endpointUntilMs: 600_000 }, 0);
+  endpoints.finish(same, { kind: "retry", reason: "429", notBeforeMs: 600_000, endpointUntilMs: 600_000 }, 0);
   for (let index = 0; index < limits.hostInFlightMax; index += 1) endpoints.begin(ofTenant(`${sampleWebhook.url}/${index}`));
-  expect([same, addressOfWebhook({})].map((it) => endpoints.roomFromMs(it))).toEqual([Infinity, 0]);
+  expect([same, addressOfWebhook({})].map((it) => endpoints.getAvailableMs(it))).toEqual([Infinity, 0]);
 });
 
 test("if the URL is in a Secret, the Secret identifies the endpoint and the host", () => {
@@ -67,7 +68,8 @@ test("if the URL is in a Secret, the Secret identifies the endpoint and the host
 
 test("a GitHub account at its rate limit blocks no other account", () => {
   const repo = "https://github.com/Acme/shop";
-  const endpointOf = (account: Rule["account"], of = repo) => addressOf(sampleRule("commitStatus", { account }), of).endpoint;
+  const endpointOf = (account: Rule["account"], of = repo) =>
+    getRuleAddress(sampleRule("commitStatus", { account }), of).endpoint;
   const account = (name: string): Rule["account"] => ({ apiUrl: "", credentials: { kind: "token", token: { ...secret, name } } });
   expect(endpointOf(null)).toBe("github github.com/acme");
   expect(endpointOf(account("a"))).toBe(endpointOf(account("a"), "git@github.com:acme/web.git"));
@@ -79,10 +81,10 @@ test("a short outage causes a short pause, however many messages were in flight"
   const endpoints = new Endpoints();
   const address = addressOfWebhook({});
   let sent = 0;
-  for (; endpoints.roomFromMs(address) === 0; sent += 1) endpoints.begin(address);
-  for (let left = sent; left > 0; left -= 1) endpoints.settle(address, outcomeOf("failed", 0), 0);
+  for (; endpoints.getAvailableMs(address) === 0; sent += 1) endpoints.begin(address);
+  for (let left = sent; left > 0; left -= 1) endpoints.finish(address, outcomeOf("failed", 0), 0);
   expect(sent).toBeGreaterThan(4 * breakerFailures);
-  expect(endpoints.roomFromMs(address)).toBeLessThanOrEqual(2 * limits.retryMinMs);
+  expect(endpoints.getAvailableMs(address)).toBeLessThanOrEqual(2 * limits.retryMinMs);
 });
 
 test("a failing endpoint that is never used again is eventually forgotten", () => {
@@ -95,15 +97,15 @@ test("a failing endpoint that is never used again is eventually forgotten", () =
   });
   for (let index = 0; index < endpointsMax + 10; index += 1) {
     endpoints.begin(of(index));
-    endpoints.settle(of(index), outcomeOf("failed", 1e12), 0);
+    endpoints.finish(of(index), outcomeOf("failed", 1e12), 0);
   }
   expect(endpoints.size).toBe(endpointsMax);
-  expect([endpoints.roomFromMs(of(0)), endpoints.roomFromMs(of(10))]).toEqual([0, 1e12]);
+  expect([endpoints.getAvailableMs(of(0)), endpoints.getAvailableMs(of(10))]).toEqual([0, 1e12]);
 });
 
 type AnswerKind = "delivered" | "answered" | "unasked" | "parked" | "neverLeft" | "failed" | "lost";
 
-function outcomeOf(answerKind: AnswerKind, untilMs: number): Outcome {
+function outcomeOf(answerKind: AnswerKind, untilMs: number): SendOutcome {
   const retry = { kind: "retry", reason: "", notBeforeMs: 0 } as const;
   switch (answerKind) {
     case "delivered":
@@ -149,13 +151,13 @@ const happening = fc.record({
 
 /** A reference model of an endpoint: requests in flight, consecutive failures, and the end of a requested pause. */
 class Twin {
-  readonly address: Address;
+  readonly address: EndpointAddress;
   inFlight = 0;
   failed = 0;
   pausedUntilMs = 0;
   lastFailureMs = 0;
 
-  constructor(address: Address) {
+  constructor(address: EndpointAddress) {
     this.address = address;
   }
 
@@ -185,7 +187,7 @@ describe("the limits of endpoints that share a host, whatever happens", () => {
   test.each([
     ["three webhooks", hooks, limits.hostInFlightMax],
     ["a webhook whose URL is in a Secret", [addressOfWebhook({ url: "", urlSecret: secret })], unknownHostInFlightMax],
-    ["a GitHub owner", [addressOf(sampleRule("commitStatus"), "https://github.com/acme/shop")], limits.ownerInFlightMax],
+    ["a GitHub owner", [getRuleAddress(sampleRule("commitStatus"), "https://github.com/acme/shop")], limits.ownerInFlightMax],
   ])("%s", (_, addresses, most) => {
     const property = fc.property(fc.array(happening, { maxLength: 300 }), (happenings) => {
       const endpoints = new Endpoints();
@@ -198,7 +200,7 @@ describe("the limits of endpoints that share a host, whatever happens", () => {
             now += what.ms;
             break;
           case "send":
-            for (let left = what.times; left > 0 && endpoints.roomFromMs(twin.address) <= now; left -= 1) {
+            for (let left = what.times; left > 0 && endpoints.getAvailableMs(twin.address) <= now; left -= 1) {
               endpoints.begin(twin.address);
               twin.send(now);
             }
@@ -206,19 +208,19 @@ describe("the limits of endpoints that share a host, whatever happens", () => {
           case "answer":
             for (let left = what.times; left > 0 && twin.inFlight > 0; left -= 1) {
               const untilMs = what.restMs === 0 ? 0 : now + what.restMs;
-              endpoints.settle(twin.address, outcomeOf(what.answerKind, untilMs), now);
+              endpoints.finish(twin.address, outcomeOf(what.answerKind, untilMs), now);
               twin.answer(what.answerKind, { now, untilMs });
             }
         }
         expect(twins.reduce((sum, { inFlight }) => sum + inFlight, 0)).toBeLessThanOrEqual(most);
-        expect(endpoints.failuresOf(twin.address)).toBe(twin.failed < breakerFailures ? null : twin.failed);
+        expect(endpoints.countFailures(twin.address)).toBe(twin.failed < breakerFailures ? null : twin.failed);
         // Three endpoints can never block a fourth.
-        if (addresses === hooks) expect(endpoints.roomFromMs(fourth)).toBe(0);
+        if (addresses === hooks) expect(endpoints.getAvailableMs(fourth)).toBe(0);
       }
       // A dead endpoint is probed again in time, an idle one always has room.
       for (const { address, inFlight, pausedUntilMs } of twins) {
-        for (let left = inFlight; left > 0; left -= 1) endpoints.settle(address, outcomeOf("unasked", 0), now);
-        expect(endpoints.roomFromMs(address)).toBeLessThanOrEqual(Math.max(now + breakerPauseMaxMs, pausedUntilMs));
+        for (let left = inFlight; left > 0; left -= 1) endpoints.finish(address, outcomeOf("unasked", 0), now);
+        expect(endpoints.getAvailableMs(address)).toBeLessThanOrEqual(Math.max(now + breakerPauseMaxMs, pausedUntilMs));
       }
     });
     fc.assert(property, { numRuns: 300 });
@@ -229,10 +231,10 @@ test("after a 429 an endpoint gets one request a second, then more and more, and
   const endpoints = new Endpoints();
   const address = addressOfWebhook({});
   /** Sends as many requests as have room at this second, and returns their number. */
-  const round = (second: number, outcome: Outcome = { kind: "delivered" }) => {
+  const round = (second: number, outcome: SendOutcome = { kind: "delivered" }) => {
     let count = 0;
-    for (; endpoints.roomFromMs(address) <= second * 1_000; count += 1) endpoints.begin(address);
-    for (let left = count; left > 0; left -= 1) endpoints.settle(address, outcome, second * 1_000);
+    for (; endpoints.getAvailableMs(address) <= second * 1_000; count += 1) endpoints.begin(address);
+    for (let left = count; left > 0; left -= 1) endpoints.finish(address, outcome, second * 1_000);
     return count;
   };
   const all = round(0, { kind: "retry", reason: "429", notBeforeMs: 2_000, endpointUntilMs: 2_000, isTooFast: true });

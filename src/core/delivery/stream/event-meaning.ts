@@ -2,21 +2,21 @@ import { isConfirmation } from "../../verdict/reasons/reason-codes.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import type { ReceiverPosition } from "./receiver-position.ts";
 
-export function meansDeployed(event: ReceiverPosition["event"]): boolean {
+export function isDeployedEvent(event: ReceiverPosition["event"]): boolean {
   return event === "GitRepoReady" || event === "GitRepoRolledBack";
 }
 
-export function meansFailed(event: ReceiverPosition["event"]): boolean {
+export function isFailureEvent(event: ReceiverPosition["event"]): boolean {
   return event === "GitRepoFailed" || event === "GitRepoDegraded";
 }
 
 /** True if the event implies that the commit was deployed, even if it has degraded since. */
-export function wasDeployed(event: ReceiverPosition["event"]): boolean {
-  return meansDeployed(event) || event === "GitRepoDegraded";
+export function impliesDeployed(event: ReceiverPosition["event"]): boolean {
+  return isDeployedEvent(event) || event === "GitRepoDegraded";
 }
 
 /** True if the receiver may have no outcome for the commit yet. */
-export function meansUnsettled(event: ReceiverPosition["event"]): boolean {
+export function isUnsettledEvent(event: ReceiverPosition["event"]): boolean {
   return event === "GitRepoDeploying" || event === "GitRepoWaiting" || event === "any";
 }
 
@@ -33,18 +33,18 @@ export function meansUnsettled(event: ReceiverPosition["event"]): boolean {
  *
  * So a new attempt (forceSync, a changed spec) at a deployed commit is news only if it fails; at a failed one, if it succeeds.
  */
-export function isNews({ phase, key }: Rollout, position: ReceiverPosition): boolean {
+export function isPhaseUnreported({ phase, key }: Rollout, position: ReceiverPosition): boolean {
   if (position.commit !== key.commit || position.event === "GitRepoRemoved") return true;
   if (phase === "deploying") return false;
-  if (phase === "ready") return !meansDeployed(position.event);
-  return meansUnsettled(position.event) || meansDeployed(position.event);
+  if (phase === "ready") return !isDeployedEvent(position.event);
+  return isUnsettledEvent(position.event) || isDeployedEvent(position.event);
 }
 
 /**
  * True if the rollout seems deployed before Signalman saw it. Its progress is not reported
  * (docs/reference/guarantees-in-detail.md#discovery).
  */
-export function looksSettled(rollout: Rollout): boolean {
+export function isAlreadySettled(rollout: Rollout): boolean {
   const { clusters } = rollout;
   return clusters.total > 0 && clusters.ready === clusters.total && rollout.waitingFor.every(isConfirmation);
 }

@@ -4,12 +4,12 @@ import { sampleRollout, sampleRule } from "../../../../test/support/samples/roll
 import { streamPlayer } from "../../../../test/support/samples/stream-player.ts";
 import { limits } from "../../limits.ts";
 import type { Message } from "../../message/message.ts";
-import type { Knowledge } from "../../state/knowledge.ts";
+import type { CommitGraph } from "../../state/commit-graph.ts";
 
 const names = Array.from({ length: 90 }, (_, index) => `c${String(index).padStart(2, "0")}`);
 
 /** Commits are named in their order, and each but the first merged a pull request of its own. */
-const line: Knowledge = {
+const line: CommitGraph = {
   relation: (base, head) => (base === head ? "same" : base < head ? "ahead" : "behind"),
   ...listing((base, head) =>
     names.flatMap((sha, number) =>

@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
 import { streamPlayer } from "../../../../test/support/samples/stream-player.ts";
-import { cloudEvent } from "../../message/webhook/cloud-event.ts";
-import { eventBody, templateContext } from "../../message/event-document.ts";
+import { serializeCloudEvent } from "../../message/webhook/cloud-event.ts";
+import { serializeEvent, buildTemplateContext } from "../../message/event-document.ts";
 import type { RolloutPhase } from "../../verdict/rollout.ts";
 import type { Send } from "./effect.ts";
 
 const rollout = (commit: string, phase: RolloutPhase) =>
   sampleRollout(commit, phase, { gitRepo: sampleGitRepo({ commit, creationMs: Infinity }) });
-const bodyOf = ({ message, stream }: Send) => eventBody(message, stream);
+const bodyOf = ({ message, stream }: Send) => serializeEvent(message, stream);
 
 describe.each(["latest", "every"] as const)("a webhook with order: %s, whose installation gets a name", (order) => {
   function story() {
@@ -38,7 +38,7 @@ describe.each(["latest", "every"] as const)("a webhook with order: %s, whose ins
     const { deliver, restartAs } = story();
     const before = deliver("a", "ready");
     expect(bodyOf(before)).not.toContain("installation");
-    expect(templateContext(before.message, before.stream)).toMatchObject({ installation: "", stream: before.stream });
+    expect(buildTemplateContext(before.message, before.stream)).toMatchObject({ installation: "", stream: before.stream });
     restartAs("prod");
     const after = deliver("b", "ready");
     const stream = `prod/${before.stream}`;
@@ -47,7 +47,7 @@ describe.each(["latest", "every"] as const)("a webhook with order: %s, whose ins
       sequence: before.message.sequence + 1,
       data: { installation: "prod", previousCommit: "a" },
     });
-    expect(JSON.parse(cloudEvent(after.message, after.stream))).toMatchObject({ source: `/signalman/${stream}` });
+    expect(JSON.parse(serializeCloudEvent(after.message, after.stream))).toMatchObject({ source: `/signalman/${stream}` });
   });
 
   test("repeats an unanswered message with the same id and bytes", () => {

@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
 import { sampleRollout } from "../../../../test/support/samples/rollout.ts";
 import type { RolloutPhase } from "../../verdict/rollout.ts";
-import { type Journal, emptyJournal, observe, ranBefore } from "./journal.ts";
-import { withShownStates, withStatesInDoubt } from "./shown-states.ts";
+import { type Journal, emptyJournal, observeRollout, findPreviouslyRunCommit } from "./journal.ts";
+import { setShownStates, markShownStatesUnknown } from "./shown-states.ts";
 
 function look(journal: Journal, commit: string, phase: RolloutPhase, seenCommitsMax = 4): Journal {
   const key = { gitRepoUid: "u", commit, generation: 1, forceSyncGeneration: 0 };
-  return observe(journal, sampleRollout(key.commit, phase, { key }), { seenCommitsMax, now: 1 });
+  return observeRollout(journal, sampleRollout(key.commit, phase, { key }), { seenCommitsMax, now: 1 });
 }
 
-const textOf = ({ turns, runs }: Journal) => [...turns.map((it) => `${it.commit} ${it.outcome}`), `runs ${runs}`].join(", ");
+const textOf = ({ commits, runs }: Journal) => [...commits.map((it) => `${it.commit} ${it.outcome}`), `runs ${runs}`].join(", ");
 
 test("each commit has one turn, the current commit is last, and its outcome stays during a new attempt", () => {
   let journal = emptyJournal;
@@ -40,14 +40,14 @@ test("an observation without changes returns the same journal, so nothing is sto
 test("commits that show an outcome are forgotten first, then the oldest waiting ones, never the running one", () => {
   let journal = look(emptyJournal, "a", "ready");
   for (const commit of ["b", "c", "d", "e", "f"]) {
-    journal = withStatesInDoubt(look(journal, commit, "deploying"), commit, { mayLeavePending: true, commitResults: [] });
-    if (commit === "c") journal = withShownStates(journal, new Map([["c", "ended"]]));
+    journal = markShownStatesUnknown(look(journal, commit, "deploying"), commit, { mayLeavePending: true, commitResults: [] });
+    if (commit === "c") journal = setShownStates(journal, new Map([["c", "ended"]]));
   }
   expect(textOf(journal)).toBe("a ran, d open, e open, f open, runs a");
 });
 
 test("the previous deployed commit is the nearest one, even if an earlier one ran unreported", () => {
   let journal = look(look(emptyJournal, "a", "ready"), "b", "ready");
-  journal = look(withShownStates(journal, new Map([["b", "ended"]])), "c", "ready");
-  expect(ranBefore(journal, "c")).toBe("b");
+  journal = look(setShownStates(journal, new Map([["b", "ended"]])), "c", "ready");
+  expect(findPreviouslyRunCommit(journal, "c")).toBe("b");
 });

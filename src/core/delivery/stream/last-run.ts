@@ -1,4 +1,4 @@
-import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
+import type { RolloutChanges } from "../../verdict/bundles/bundle-changes.ts";
 import type { BundleFacts } from "../../verdict/rollout.ts";
 
 /**
@@ -11,7 +11,7 @@ export interface LastRun {
   /** The target's bundles when the commit was last seen ready. Absent if they are not known. */
   readonly bundles?: readonly BundleFacts[] | undefined;
   /** What the running commit changed, kept until another commit comes. Absent if that is not known. */
-  readonly changes?: Changes | undefined;
+  readonly changes?: RolloutChanges | undefined;
   /** The names of the `bundles` that have changed on the clusters since. Set once another commit has come. */
   readonly touched?: readonly string[] | undefined;
   /**
@@ -22,7 +22,7 @@ export interface LastRun {
 }
 
 /** Adds or replaces the bundles in `difference`, and removes those that have an empty revision there. */
-export function withDifference<Facts extends BundleFacts>(
+export function applyBundleDiff<Facts extends BundleFacts>(
   base: readonly Facts[] | undefined,
   difference: readonly Facts[] | undefined,
 ): readonly Facts[] | undefined {

@@ -1,10 +1,10 @@
 import { type Ledger, emptyLedger } from "../../pull-requests/ledger.ts";
-import { type Journal, emptyJournal, withoutRunningCommit } from "./journal.ts";
+import { type Journal, emptyJournal, clearRunningCommit } from "./journal.ts";
 import type { Gate } from "../../gate/gate.ts";
 import { type Change, changeStream } from "./change.ts";
 
 /** What a stream has seen Fleet do with the commits of one repository, whether or not it was reported. */
-export interface Observed {
+export interface ObservedState {
   /**
    * The first commit seen in progress, or "". Once it is set, outcomes are news even if nothing was reported yet
    * (docs/reference/guarantees-in-detail.md#discovery).
@@ -19,39 +19,39 @@ export interface Observed {
   readonly gate?: Gate | undefined;
 }
 
-const change: Change<Observed> = changeStream;
+const change: Change<ObservedState> = changeStream;
 
 /** Sets `origin`, so that outcomes are news although the stream has reported nothing yet. */
-export function beginAt(stream: Observed, commit: string): void {
+export function setStreamOrigin(stream: ObservedState, commit: string): void {
   change(stream, { origin: commit });
 }
 
-export function recordJournal(stream: Observed, journal: Journal): void {
+export function recordJournal(stream: ObservedState, journal: Journal): void {
   change(stream, { journal });
 }
 
-export function recordLedger(stream: Observed, ledger: Ledger): void {
+export function recordLedger(stream: ObservedState, ledger: Ledger): void {
   change(stream, { ledger });
 }
 
-export function recordMemory(stream: Observed, rolloutMemory: string): void {
+export function recordRolloutMemory(stream: ObservedState, rolloutMemory: string): void {
   change(stream, { rolloutMemory });
 }
 
-export function recordGate(stream: Observed, gate: Observed["gate"]): void {
+export function recordGate(stream: ObservedState, gate: ObservedState["gate"]): void {
   change(stream, { gate });
 }
 
 /** Forgets the former repository. `commit` is the first commit seen in the new repository, and its outcome is news. */
-export function observeRepository(stream: Observed, commit: string): void {
+export function observeRepository(stream: ObservedState, commit: string): void {
   change(stream, { origin: commit, journal: emptyJournal, ledger: emptyLedger, rolloutMemory: "" });
 }
 
 /** The GitRepo was created again, so no commit counts as running. */
-export function observeRecreation(stream: Observed): void {
-  change(stream, { journal: withoutRunningCommit(stream.journal), rolloutMemory: "" });
+export function observeRecreation(stream: ObservedState): void {
+  change(stream, { journal: clearRunningCommit(stream.journal), rolloutMemory: "" });
 }
 
-export function adoptObserved(stream: Observed, { origin, journal, ledger }: Observed): void {
+export function adoptObserved(stream: ObservedState, { origin, journal, ledger }: ObservedState): void {
   change(stream, { origin, journal, ledger });
 }

@@ -1,23 +1,23 @@
-import type { Thread } from "../../message/webhook/webhook-thread.ts";
+import type { WebhookThread } from "../../message/webhook/webhook-thread.ts";
 
 /**
- * The result of one try to send a message. sending/learn.ts decides the next step.
+ * The result of one try to send a message. sending/send-result.ts decides the next step.
  *
  * - delivered: the receiver has it. `remark` is set if it can never be shown: a locked conversation, a commit that is gone.
  *   `thread` is set if later messages follow up on it.
  * - retry: it did not arrive. Retry from `notBeforeMs` (0: use the stream's backoff). The whole endpoint pauses until
  *   `endpointUntilMs` (a rate limit, Retry-After). `endpoint` is set if the endpoint is not at fault: it answered and only this
  *   message failed, or it was not called.
- * - park: a retry cannot help (400, 401, 404, 410, 422, a missing Secret). Wait for a change, or for minutes (learn.ts).
+ * - park: a retry cannot help (400, 401, 404, 410, 422, a missing Secret). Wait for a change, or for minutes (send-result.ts).
  * - unknown: it may have arrived (lost answer, time-out, cut connection). Read before writing again, at the earliest 10 s after
  *   the try began, or at `settledMs` if given (the request may have waited for its turn, or been one of several).
  */
-export type Outcome =
+export type SendOutcome =
   | {
       readonly kind: "delivered";
       readonly remark?: string;
       readonly otherWriter?: OtherWriter;
-      readonly thread?: Thread;
+      readonly thread?: WebhookThread;
       /** For a pager: a hash of the secret values in the request. It is too short to give them away. */
       readonly secretsHash?: string;
     }
@@ -42,7 +42,7 @@ export interface OtherWriter {
 }
 
 /** True if no request was made and the time of the next try is known. This does not count as a failure. */
-export function isWaiting(outcome: Outcome): boolean {
+export function isWaitOutcome(outcome: SendOutcome): boolean {
   return outcome.kind === "retry" && outcome.endpoint === "unasked" && outcome.notBeforeMs > 0;
 }
 

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
 import { streamPlayer } from "../../../../test/support/samples/stream-player.ts";
-import type { Outcome } from "./outcome.ts";
+import type { SendOutcome } from "./outcome.ts";
 
-const limited: Outcome = { kind: "retry", reason: "429", notBeforeMs: 0, endpointUntilMs: 0 };
-const gone: Outcome = { kind: "park", code: "Gone", reason: "410" };
+const limited: SendOutcome = { kind: "retry", reason: "429", notBeforeMs: 0, endpointUntilMs: 0 };
+const gone: SendOutcome = { kind: "park", code: "Gone", reason: "410" };
 
 test.each([
   ["webhook", limited],

@@ -1,14 +1,14 @@
 import { isSameValue } from "../../fleet/same-record.ts";
-import { storedPartOf } from "../../message/history/for-history.ts";
+import { pickStoredHistoryData } from "../../message/history/history-data.ts";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
-import { closeGap } from "./gap.ts";
-import { traitsOf } from "../../destination/traits.ts";
-import { resetFront, type Tries, resetFrontKeepingPause, becomeQueued, succeed } from "./front.ts";
-import { isSamePosition, positionOf } from "./receiver-position.ts";
-import { withWebhookId } from "./webhook-id.ts";
-import type { Attachment } from "./attachment.ts";
-import type { Received } from "./received.ts";
+import { closeQueueGap } from "./gap.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
+import { resetHead, type SendState, resetHeadKeepingPause, markHeadQueued, recordSendSuccess } from "./queue-head.ts";
+import { isSamePosition, getMessagePosition } from "./receiver-position.ts";
+import { assignWebhookId } from "./webhook-id.ts";
+import type { StreamAttachment } from "./attachment.ts";
+import type { ReceivedState } from "./received.ts";
 import { type Change, changeStream } from "./change.ts";
 
 /** The longest queue of one stream under `order: every`. */
@@ -17,8 +17,8 @@ export const queuedMessagesMax = 200;
 export const queuedBytesMax = 57_344;
 
 /** A stream's messages. Their numbers grow along the queue, and a message in flight stays first until it is answered. */
-export interface Queue {
-  /** The last sequence number given to a message; 0 before the first. Numbers do not start at 1 (`nextSequence`). */
+export interface StreamQueue {
+  /** The last sequence number given to a message; 0 before the first. Numbers do not start at 1 (`takeNextSequence`). */
   readonly sequence: number;
   /** The installation's name in the last numbered message; "" if it had none. */
   readonly installation: string;
@@ -33,9 +33,9 @@ export interface Queue {
    * Under `every`: the unsent, unstored messages that were queued when a former Lease holder's late write was adopted (adopt.ts),
    * oldest first. requeue-unplaced.ts queues them again once their git relations are known. Bounded like the queue.
    */
-  readonly unplaced: readonly Message[];
+  readonly toRequeue: readonly Message[];
   /**
-   * True if the last queued message has an old text (it is in flight, or see `reportsTheSame`). After its delivery the rollout is
+   * True if the last queued message has an old text (it is in flight, or see `isRedundant`). After its delivery the rollout is
    * judged again, or the newer text would never be sent.
    */
   readonly isTextOutdated: boolean;
@@ -43,11 +43,11 @@ export interface Queue {
   readonly dropped: number;
 }
 
-type Queuing = Queue & Tries & Attachment & Pick<Received, "hasOpenFailure"> & { readonly key: string };
+type QueueOwner = StreamQueue & SendState & StreamAttachment & Pick<ReceivedState, "hasOpenFailure"> & { readonly key: string };
 
-const change: Change<Queue> = changeStream;
+const change: Change<StreamQueue> = changeStream;
 
-export interface Enqueued {
+export interface EnqueueResult {
   readonly kind: "enqueued" | "alreadyQueued";
   /** Counts of messages that will never be sent: superseded under `latest`, fallen off under `every`. */
   readonly superseded: number;
@@ -58,126 +58,128 @@ export interface Enqueued {
  * Withdraws all messages that are not in flight, and returns their number. The next message inherits the retry time, the failure
  * count and `verify` (read the host before writing) of the queue's first message, its front.
  */
-export function withdrawWaiting(stream: Queuing): number {
+export function withdrawWaitingMessages(stream: QueueOwner): number {
   if (stream.queue.length === 0) return 0;
-  const keep = stream.front.phase === "sending" ? 1 : 0;
+  const keep = stream.head.phase === "sending" ? 1 : 0;
   const superseded = stream.queue.length - keep;
-  const [front] = stream.queue;
+  const [head] = stream.queue;
   // A front that was never sent must not overwrite an earlier `unanswered` message.
-  const mayBeSent = front !== undefined && front.id !== "" && stream.front.leftMs > 0;
-  if (keep === 0 && traitsOf(stream.destinationType).repeatsMessage && mayBeSent) change(stream, { unanswered: front });
+  const mayBeSent = head !== undefined && head.id !== "" && stream.head.sentMs > 0;
+  if (keep === 0 && getDestinationTraits(stream.destinationType).repeatsMessage && mayBeSent)
+    change(stream, { unanswered: head });
   change(stream, { queue: stream.queue.slice(0, keep) });
-  if (keep === 0) resetFrontKeepingPause(stream);
+  if (keep === 0) resetHeadKeepingPause(stream);
   return superseded;
 }
 
 /** Queues a message as the rule's `order` says; the same thing is never queued twice in a row. */
-export function enqueue(stream: Queuing, rule: Rule, message: Message): Enqueued {
+export function addToQueue(stream: QueueOwner, rule: Rule, message: Message): EnqueueResult {
   const isEvery = rule.order === "every";
   if (isQueuedLast(stream, rule, message))
     return { kind: "alreadyQueued", superseded: isEvery ? 0 : withdrawOutdated(stream), overflowed: 0 };
-  return isEvery ? enqueueBehind(stream, message) : enqueueInstead(stream, rule, message);
+  return isEvery ? enqueueBehind(stream, message) : enqueueReplacing(stream, rule, message);
 }
 
 /** Under `every`, all messages wait in order. */
-function enqueueBehind(stream: Queuing, message: Message): Enqueued {
-  append(stream, message);
-  unparkFor(stream, message);
+function enqueueBehind(stream: QueueOwner, message: Message): EnqueueResult {
+  appendMessage(stream, message);
+  unparkForOtherCommit(stream, message);
   return { kind: "enqueued", superseded: 0, overflowed: dropOverflow(stream) };
 }
 
 /** Under `latest`, the message replaces the waiting one. It is not queued if the message in flight says the same. */
-function enqueueInstead(stream: Queuing, rule: Rule, message: Message): Enqueued {
-  const superseded = withdrawWaiting(stream);
+function enqueueReplacing(stream: QueueOwner, rule: Rule, message: Message): EnqueueResult {
+  const superseded = withdrawWaitingMessages(stream);
   if (isQueuedLast(stream, rule, message)) return { kind: "alreadyQueued", superseded, overflowed: 0 };
   appendUnnumbered(stream, message);
-  unparkFor(stream, message);
+  unparkForOtherCommit(stream, message);
   return { kind: "enqueued", superseded, overflowed: 0 };
 }
 
-function isQueuedLast({ queue }: Queuing, rule: Rule, message: Message): boolean {
+function isQueuedLast({ queue }: QueueOwner, rule: Rule, message: Message): boolean {
   const last = queue.at(-1);
-  return last !== undefined && last.endedIn === undefined && reportsTheSame(last, message, rule);
+  return last !== undefined && last.endedIn === undefined && isRedundant(last, message, rule);
 }
 
 /**
  * Appends a message and numbers it now, so that a message that falls off later leaves a gap that the receiver can see. Messages
  * that were queued while the order was still `latest` are numbered first.
  */
-export function append(stream: Queuing, message: Message): void {
-  change(stream, { queue: [...stream.queue, message].map((it) => numbered(stream, it)) });
+export function appendMessage(stream: QueueOwner, message: Message): void {
+  change(stream, { queue: [...stream.queue, message].map((it) => assignNumberAndId(stream, it)) });
 }
 
 /** Takes the last message out of the queue, unless it is in flight. Returns true if it did. */
-export function withdrawLast(stream: Queuing): boolean {
-  if (stream.queue.length <= 1) return withdrawWaiting(stream) > 0;
+export function withdrawLastMessage(stream: QueueOwner): boolean {
+  if (stream.queue.length <= 1) return withdrawWaitingMessages(stream) > 0;
   change(stream, { queue: stream.queue.slice(0, -1) });
   return true;
 }
 
 /** Appends a message that gets its number when its turn comes. */
-export function appendUnnumbered(stream: Queue, message: Message): void {
+export function appendUnnumbered(stream: StreamQueue, message: Message): void {
   change(stream, { queue: [...stream.queue, message] });
 }
 
 /** Notes on the last message what has happened since without a report. The stream records it once the message is delivered. */
-export function amendLast(stream: Queue, since: Pick<Message, "endedIn" | "runningUnreported">): void {
+export function amendLastMessage(stream: StreamQueue, since: Pick<Message, "endedIn" | "runningUnreported">): void {
   const last = stream.queue.at(-1);
   if (last !== undefined) change(stream, { queue: [...stream.queue.slice(0, -1), { ...last, ...since }] });
 }
 
-export function noteTextOutdated(stream: Queue, isTextOutdated: boolean): void {
+export function setTextOutdated(stream: StreamQueue, isTextOutdated: boolean): void {
   change(stream, { isTextOutdated });
 }
 
 /** Withdraws a failed front if a newer message was queued while it was in flight. Returns the number of withdrawn messages. */
-function withdrawOutdated(stream: Queuing): number {
+function withdrawOutdated(stream: QueueOwner): number {
   const last = stream.queue.at(-1);
-  if (last === undefined || stream.queue.length === 1 || stream.front.phase === "sending") return 0;
-  const superseded = withdrawWaiting(stream) - 1;
+  if (last === undefined || stream.queue.length === 1 || stream.head.phase === "sending") return 0;
+  const superseded = withdrawWaitingMessages(stream) - 1;
   appendUnnumbered(stream, last);
-  unparkFor(stream, last);
+  unparkForOtherCommit(stream, last);
   return superseded;
 }
 
 /** A stream that was parked for one commit must not delay another commit. */
-function unparkFor(stream: Queuing, message: Message): void {
-  const { phase, parkedCommit } = stream.front;
-  if (phase === "parked" && stream.queue.length === 1 && parkedCommit !== positionOf(message).commit) becomeQueued(stream, 0);
+function unparkForOtherCommit(stream: QueueOwner, message: Message): void {
+  const { phase, parkedCommit } = stream.head;
+  if (phase === "parked" && stream.queue.length === 1 && parkedCommit !== getMessagePosition(message).commit)
+    markHeadQueued(stream, 0);
 }
 
 /** Gives a message its sequence number and id. A repeat of `unanswered` keeps the number, and the id if the body is the same. */
-function numbered(stream: Queuing, message: Message): Message {
+function assignNumberAndId(stream: QueueOwner, message: Message): Message {
   if (message.id !== "") return message;
   const { unanswered } = stream;
   // Under `every` each message is numbered before the previous message is sent.
-  if (stream.rule?.order === "every") forgetUnanswered(stream);
+  if (stream.rule?.order === "every") clearUnanswered(stream);
   const isRepetition = unanswered !== null && isSameEvent(unanswered, message);
-  const placed = isRepetition
+  const numbered = isRepetition
     ? { ...unanswered, endedIn: message.endedIn, runningUnreported: message.runningUnreported }
-    : withNumber(stream, message);
-  return withWebhookId(placed, stream.key, stream.rule);
+    : assignNumber(stream, message);
+  return assignWebhookId(numbered, stream.key, stream.rule);
 }
 
-function withNumber(stream: Queuing, message: Message): Message {
+function assignNumber(stream: QueueOwner, message: Message): Message {
   if (message.sequence !== 0) return message;
-  const installation = installationFor(stream, message);
+  const installation = selectInstallation(stream, message);
   change(stream, { installation });
-  const { installation: _former, ...unnamed } = message;
-  return { ...unnamed, sequence: nextSequence(stream, message), ...(installation !== "" && { installation }) };
+  const { installation: _previous, ...unnamed } = message;
+  return { ...unnamed, sequence: takeNextSequence(stream, message), ...(installation !== "" && { installation }) };
 }
 
 /**
  * The installation's name for the next message. A receiver finds an open alert by a key that contains this name, so a stream
  * keeps the former name while a failure is open.
  */
-function installationFor(
-  { rule, installation, sequence, queue, hasOpenFailure, destinationType }: Queuing,
+function selectInstallation(
+  { rule, installation, sequence, queue, hasOpenFailure, destinationType }: QueueOwner,
   next: Message,
 ): string {
-  const endsShare = next.sharedNews !== undefined && next.endsFailure === true;
-  const isFailing = hasOpenFailure || endsShare || queue.some((it) => it.sequence !== 0 && it.rollout.failure !== null);
-  const keepsName = isFailing && sequence !== 0 && traitsOf(destinationType).repeatsMessage;
+  const resolvesSharedAlert = next.sharedUpdate !== undefined && next.endsFailure === true;
+  const isFailing = hasOpenFailure || resolvesSharedAlert || queue.some((it) => it.sequence !== 0 && it.rollout.failure !== null);
+  const keepsName = isFailing && sequence !== 0 && getDestinationTraits(destinationType).repeatsMessage;
   return keepsName || rule === null ? installation : (rule.installation ?? "");
 }
 
@@ -185,108 +187,108 @@ function installationFor(
  * Takes the next sequence number. Numbers start at the Unix time in seconds, because a recreated stream must use greater numbers,
  * or receivers would drop its messages.
  */
-function nextSequence(stream: Queuing, { createdMs }: Message): number {
+function takeNextSequence(stream: QueueOwner, { createdMs }: Message): number {
   raiseSequence(stream, (stream.sequence || Math.floor(createdMs / 1_000)) + 1);
   return stream.sequence;
 }
 
-export function raiseSequence(stream: Queue, sequence: number): void {
+export function raiseSequence(stream: StreamQueue, sequence: number): void {
   change(stream, { sequence: Math.max(stream.sequence, sequence) });
 }
 
 /** Gives the first message, `message`, its number and id if it has none, and returns it. */
-export function numberFront(stream: Queuing, message: Message): Message {
-  const placed = numbered(stream, message);
-  change(stream, { queue: stream.queue.with(0, placed) });
-  return placed;
+export function numberHead(stream: QueueOwner, message: Message): Message {
+  const numbered = assignNumberAndId(stream, message);
+  change(stream, { queue: stream.queue.with(0, numbered) });
+  return numbered;
 }
 
 /** Clears the id of the first message, whose body has changed. The message must be stored under a new id before it is sent. */
-export function renewFront(stream: Queuing, message: Message): void {
+export function clearHeadId(stream: QueueOwner, message: Message): void {
   change(stream, { queue: stream.queue.with(0, { ...message, id: "" }) });
-  becomeQueued(stream, stream.front.notBeforeMs);
+  markHeadQueued(stream, stream.head.notBeforeMs);
 }
 
 /** Once a later message may have arrived, the unanswered one must not be repeated. */
-export function forgetUnanswered(stream: Queue): void {
+export function clearUnanswered(stream: StreamQueue): void {
   change(stream, { unanswered: null });
 }
 
 /** Removes the first message, which was delivered. */
-export function shiftFront(stream: Queuing, message: Message, now: number): void {
+export function shiftDeliveredHead(stream: QueueOwner, message: Message, now: number): void {
   change(stream, { queue: stream.queue.slice(1) });
-  succeed(stream, message, now);
+  recordSendSuccess(stream, message, now);
 }
 
 /** Do not call while a message is in flight. */
-export function dropQueue(stream: Queuing): void {
+export function dropQueue(stream: QueueOwner): void {
   change(stream, { queue: [] });
-  resetFront(stream);
+  resetHead(stream);
 }
 
 /** Removes the oldest `count` of the unplaced messages. */
-export function dropUnplaced(stream: Queue, count = Infinity): void {
-  change(stream, { unplaced: stream.unplaced.slice(count) });
+export function dropMessagesToRequeue(stream: StreamQueue, count = Infinity): void {
+  change(stream, { toRequeue: stream.toRequeue.slice(count) });
 }
 
 /** Continues with a queue that was merged with another process's (storage/adopt.ts). Only here can `sequence` go back. */
-export function adoptMerged(
-  stream: Queue,
-  merged: Pick<Queue, "queue" | "sequence" | "installation" | "unanswered" | "unplaced">,
+export function adoptMergedQueue(
+  stream: StreamQueue,
+  merged: Pick<StreamQueue, "queue" | "sequence" | "installation" | "unanswered" | "toRequeue">,
 ): void {
   change(stream, merged);
 }
 
 /** Removes a front that will not be retried. It may have arrived, so the next message inherits its `verify` and its pause. */
-export function dropFront(stream: Queuing): void {
+export function dropHead(stream: QueueOwner): void {
   change(stream, { queue: stream.queue.slice(1) });
-  resetFrontKeepingPause(stream);
+  resetHeadKeepingPause(stream);
 }
 
 /**
  * True if `b` says nothing new after `a`. Other results are new. Other cluster counts are new only if the destination follows text
  * closely, as a status does. Under `every` neither counts, because such updates would push outcomes out of the queue.
  */
-function reportsTheSame(a: Message, b: Message, rule: Rule): boolean {
+function isRedundant(a: Message, b: Message, rule: Rule): boolean {
   if (!isSameEvent(a, b)) return false;
   if (rule.order === "every") return true;
   if (!isSameValue(a.commitResults, b.commitResults)) return false;
-  const hasSameNews = a.ledgerVersion === b.ledgerVersion && a.pullRequestsPending === b.pullRequestsPending;
-  if (!hasSameNews && !traitsOf(rule.config.type).repeatsMessage) return false;
-  if (traitsOf(rule.config.type).followsText !== "closely") return true;
+  const hasSameUpdates = a.ledgerVersion === b.ledgerVersion && a.pullRequestsPending === b.pullRequestsPending;
+  if (!hasSameUpdates && !getDestinationTraits(rule.config.type).repeatsMessage) return false;
+  if (getDestinationTraits(rule.config.type).followsText !== "closely") return true;
   return a.rollout.confirming === b.rollout.confirming && isSameValue(a.rollout.clusters, b.rollout.clusters);
 }
 
 /** True if `b` repeats the event of `a`. The attempt is ignored: a repeat after a forceSync or a changed spec is not news. */
 export function isSameEvent(a: Message, b: Message): boolean {
   // A message about apps is never a repetition: it is made only once, when their records change.
-  if (a.appNews !== undefined) return false;
+  if (a.appUpdate !== undefined) return false;
   if (a.failing !== undefined && b.failing?.some((it) => a.failing?.includes(it) !== true) === true) return false;
   if (a.gitRepo.uid !== b.gitRepo.uid || a.event !== b.event || a.commit !== b.commit) return false;
-  return isSamePosition(positionOf(a), positionOf(b));
+  return isSamePosition(getMessagePosition(a), getMessagePosition(b));
 }
 
 /** Drops a front that cannot be delivered, so that the messages behind it can be sent. */
-export function giveUp(stream: Queuing): void {
-  drop(stream, 0);
-  resetFront(stream);
+export function abandonHead(stream: QueueOwner): void {
+  dropMessage(stream, 0);
+  resetHead(stream);
 }
 
 /** Drops the oldest messages that are not in flight until count and bytes are within their bounds. */
-function dropOverflow(stream: Queuing): number {
-  const first = stream.front.phase === "queued" ? 0 : 1;
+function dropOverflow(stream: QueueOwner): number {
+  const first = stream.head.phase === "queued" ? 0 : 1;
   const before = stream.dropped;
-  while (stream.queue.length > first + 1 && isOverfull(stream.queue)) drop(stream, first);
+  while (stream.queue.length > first + 1 && isOverfull(stream.queue)) dropMessage(stream, first);
   return stream.dropped - before;
 }
 
-function drop(stream: Queuing, index: number): void {
+function dropMessage(stream: QueueOwner, index: number): void {
   const [dropped, ...behind] = stream.queue.slice(index);
   if (dropped === undefined) return;
-  change(stream, { queue: [...stream.queue.slice(0, index), ...closeGap(dropped, behind)], dropped: stream.dropped + 1 });
+  change(stream, { queue: [...stream.queue.slice(0, index), ...closeQueueGap(dropped, behind)], dropped: stream.dropped + 1 });
 }
 
 function isOverfull(queue: readonly Message[]): boolean {
-  const stored = queue.map((it) => ({ ...it, forHistory: it.forHistory && storedPartOf(it.forHistory) }));
+  const stored = queue.map((it) => ({ ...it, forHistory: it.forHistory && pickStoredHistoryData(it.forHistory) }));
   return queue.length > queuedMessagesMax || Buffer.byteLength(JSON.stringify(stored)) > queuedBytesMax;
 }

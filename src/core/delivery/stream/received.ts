@@ -2,17 +2,23 @@ import { emptyLedger } from "../../pull-requests/ledger.ts";
 import type { Message } from "../../message/message.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
-import { meansDeployed } from "./event-meaning.ts";
-import { currentWording, isUnderWayShown, pendingListText, shownText, showsStatus } from "./shown-text.ts";
-import { type ReceiverPosition, positionAfter, isSamePosition, positionOf, possiblePositions } from "./receiver-position.ts";
-import type { Attachment } from "./attachment.ts";
+import { isDeployedEvent } from "./event-meaning.ts";
+import { currentWording, isProgressShown, pendingListText, computeShownText, showsStatus } from "./shown-text.ts";
+import {
+  type ReceiverPosition,
+  getFinalPosition,
+  isSamePosition,
+  getMessagePosition,
+  listPossiblePositions,
+} from "./receiver-position.ts";
+import type { StreamAttachment } from "./attachment.ts";
 import { type Change, changeStream } from "./change.ts";
 
 /** The most possible positions that are kept, one for each epoch. More than a few mean that the receiver never answers. */
-export const possibleMax = 20;
+export const possiblePositionsMax = 20;
 
 /** The receiver's acknowledged and possible positions. The next message is compared with them and continues from them. */
-interface Fields {
+interface ReceivedFields {
   /** The last position that the receiver is known to have seen; null before the first sight. */
   readonly acknowledged: ReceiverPosition | null;
   /** Later positions that the receiver may have seen, oldest first. Only the latest of each epoch is kept. */
@@ -20,7 +26,7 @@ interface Fields {
   /** The last commit acknowledged as deployed, or "". An earlier release, which has no ledger, lists pull requests from there. */
   readonly deployedCommit: string;
   /** The version of the stream's ledger up to which the receiver has all news. */
-  readonly toldVersion: number;
+  readonly reportedVersion: number;
   /** A running commit that the rule did not ask to report, or "". Going back from it is still a rollback. */
   readonly runningUnreported: string;
   /** True if the receiver may have got a failure, and nothing has ended it since. */
@@ -40,29 +46,29 @@ interface Fields {
   readonly shownCauseId?: string | undefined;
 }
 
-export type Received = Fields & Pick<Attachment, "destinationType">;
+export type ReceivedState = ReceivedFields & Pick<StreamAttachment, "destinationType">;
 
-const change: Change<Fields> = changeStream;
+const change: Change<ReceivedFields> = changeStream;
 
-export function receivedAfter(
-  { destinationType, possible, deployedCommit, toldVersion, hasOpenFailure, failing }: Received,
+export function applyReceivedMessage(
+  { destinationType, possible, deployedCommit, reportedVersion, hasOpenFailure, failing }: ReceivedState,
   message: Message,
-): Received {
-  const position = positionOf(message);
-  const isDeployed = meansDeployed(position.event);
+): ReceivedState {
+  const position = getMessagePosition(message);
+  const isDeployed = isDeployedEvent(position.event);
   // Keep the coarse intent of a deploying commit: it is still stored, and covers the coming outcome.
   const isOpen = message.event === "GitRepoDeploying";
   const hasRecovered =
     isDeployed || message.endsFailure === true || message.endedIn !== undefined || Boolean(message.runningUnreported);
   return {
     destinationType,
-    acknowledged: positionAfter(message),
+    acknowledged: getFinalPosition(message),
     possible: isOpen ? possible.filter((it) => isSamePosition(it, position) && it.event === "any") : [],
     deployedCommit: isDeployed ? position.commit : deployedCommit,
-    toldVersion: Math.max(toldVersion, message.ledgerVersion ?? (isDeployed ? emptyLedger.version : 0)),
+    reportedVersion: Math.max(reportedVersion, message.ledgerVersion ?? (isDeployed ? emptyLedger.version : 0)),
     runningUnreported: message.runningUnreported ?? "",
     hasOpenFailure: !hasRecovered && (hasOpenFailure || message.rollout.failure !== null),
-    shownText: isOpen && !isUnderWayShown(destinationType, message) ? "" : shownText(destinationType, message),
+    shownText: isOpen && !isProgressShown(destinationType, message) ? "" : computeShownText(destinationType, message),
     wording: showsStatus(destinationType) ? currentWording : undefined,
     shownCauseId: message.rollout.causeId,
     failing: hasRecovered ? undefined : (message.failing ?? failing),
@@ -73,22 +79,22 @@ export function receivedAfter(
  * What the receiver will have when the next message arrives. Under `every`, all queued messages are sent first, so
  * they count as arrived. Messages that fell off the queue or were given up do not count.
  */
-export function receivedBy(stream: Received & { readonly queue: readonly Message[] }, rule: Rule): Received {
-  return rule.order === "every" ? stream.queue.reduce<Received>(receivedAfter, stream) : stream;
+export function predictReceived(stream: ReceivedState & { readonly queue: readonly Message[] }, rule: Rule): ReceivedState {
+  return rule.order === "every" ? stream.queue.reduce<ReceivedState>(applyReceivedMessage, stream) : stream;
 }
 
 /** True if a webhook's last message was the success of this commit, and said that its pull requests are not known yet. */
-export function awaitsList({ acknowledged, shownText }: Received, commit: string): boolean {
+export function needsPullRequestList({ acknowledged, shownText }: ReceivedState, commit: string): boolean {
   return shownText === pendingListText && acknowledged?.commit === commit;
 }
 
 /** True if Pods show a fault that the receiver's last message did not name. */
-export function lacksCause({ shownCauseId }: Received, { causeId }: Pick<Rollout, "causeId">): boolean {
+export function hasUnreportedCause({ shownCauseId }: ReceivedState, { causeId }: Pick<Rollout, "causeId">): boolean {
   return causeId !== undefined && causeId !== shownCauseId;
 }
 
 /** True if the receiver shows a status that a version with other words has written. */
-export function hasOtherWording({ destinationType, shownText, wording }: Received): boolean {
+export function hasOtherWording({ destinationType, shownText, wording }: ReceivedState): boolean {
   return showsStatus(destinationType) && shownText !== "" && wording !== currentWording;
 }
 
@@ -97,49 +103,49 @@ export function hasOtherWording({ destinationType, shownText, wording }: Receive
  * descriptions cannot be compared, so they are assumed to mean the same. A detail that changed during the upgrade is then only
  * shown with the next update.
  */
-export function isOnlyReworded(received: Received, text: string): boolean {
+export function isOnlyReworded(received: ReceivedState, text: string): boolean {
   return hasOtherWording(received) && received.shownText.split(" ", 1)[0] === text.split(" ", 1)[0];
 }
 
 /** Makes `text` the base for later comparisons, without sending it. */
-export function assumeShown(stream: Received, text: string): void {
+export function assumeShown(stream: ReceivedState, text: string): void {
   change(stream, { shownText: text, wording: currentWording });
 }
 
 /** Records that the receiver may get `message` from now on. `position` replaces the possible position of the same epoch. */
-export function makePossible(stream: Received, position: ReceiverPosition, message: Message): void {
-  const possible = [...stream.possible.filter((it) => it.epoch !== position.epoch), position].slice(-possibleMax);
+export function addPossiblePosition(stream: ReceivedState, position: ReceiverPosition, message: Message): void {
+  const possible = [...stream.possible.filter((it) => it.epoch !== position.epoch), position].slice(-possiblePositionsMax);
   // Without a list, the open failure would seem to have been reported by an earlier release (see `failing`).
   const failing = stream.failing ?? (message.failing && !stream.hasOpenFailure ? [] : undefined);
   const { shownCluster = message.bundle && message.cluster?.name } = stream;
   change(stream, { possible, failing, shownCluster, hasOpenFailure: stream.hasOpenFailure || message.rollout.failure !== null });
 }
 
-export function acknowledge(stream: Received, message: Message): void {
-  change(stream, receivedAfter(stream, message));
+export function acknowledgeMessage(stream: ReceivedState, message: Message): void {
+  change(stream, applyReceivedMessage(stream, message));
 }
 
 /** Takes a commit that was already deployed at first sight as known to the receiver. */
-export function assumeDeployed(stream: Received, { commit, attempt }: Pick<ReceiverPosition, "commit" | "attempt">): void {
+export function assumeDeployed(stream: ReceivedState, { commit, attempt }: Pick<ReceiverPosition, "commit" | "attempt">): void {
   const acknowledged = { epoch: 0, commit, event: "GitRepoReady", attempt, rolledBackFrom: "" } as const;
   change(stream, { acknowledged, deployedCommit: commit });
 }
 
 /** Takes a message as known to the receiver, without sending it. */
-export function assumeReceived(stream: Received, message: Message): void {
-  change(stream, { acknowledged: positionOf(message), hasOpenFailure: message.rollout.failure !== null });
+export function assumeReceived(stream: ReceivedState, message: Message): void {
+  change(stream, { acknowledged: getMessagePosition(message), hasOpenFailure: message.rollout.failure !== null });
 }
 
 /** The acknowledged state has ended in `event` without a message. If it begins again, it is news. */
-export function endAcknowledged(stream: Received, event: ReceiverPosition["event"]): void {
+export function endAcknowledged(stream: ReceivedState, event: ReceiverPosition["event"]): void {
   if (stream.acknowledged !== null) change(stream, { acknowledged: { ...stream.acknowledged, event } });
 }
 
-export function endFailure(stream: Received): void {
+export function clearOpenFailure(stream: ReceivedState): void {
   change(stream, { hasOpenFailure: false, failing: undefined });
 }
 
-export function noteFailing(stream: Received, failing: readonly string[]): void {
+export function setFailingBundles(stream: ReceivedState, failing: readonly string[]): void {
   change(stream, { failing });
 }
 
@@ -147,53 +153,56 @@ export function noteFailing(stream: Received, failing: readonly string[]): void 
  * Treats a commit and a version of the ledger as reported, in a stream that sends nothing itself. The next commit is compared
  * with this commit, and the ledger need not keep its entries for a report.
  */
-export function assumeTold(stream: Received, { commit, version }: { commit: string; version: number }): void {
+export function assumeReported(stream: ReceivedState, { commit, version }: { commit: string; version: number }): void {
   const acknowledged = { epoch: 0, commit, event: "GitRepoReady", attempt: "", rolledBackFrom: "" } as const;
-  change(stream, { acknowledged, possible: [], runningUnreported: "", toldVersion: version });
+  change(stream, { acknowledged, possible: [], runningUnreported: "", reportedVersion: version });
 }
 
-export function runUnreported(stream: Received, commit: string): void {
+export function setRunningUnreported(stream: ReceivedState, commit: string): void {
   change(stream, { runningUnreported: commit });
 }
 
-export function doubtShownText(stream: Received): void {
+export function invalidateShownText(stream: ReceivedState): void {
   change(stream, { shownText: "" });
 }
 
 /** Treats all positions as closed, because a cleanup stream closes their marks. The last commit still counts for the order. */
-export function closePositions(stream: Received): void {
-  const last = possiblePositions(stream).at(-1);
+export function closePositions(stream: ReceivedState): void {
+  const last = listPossiblePositions(stream).at(-1);
   change(stream, { acknowledged: last === undefined ? null : { ...last, event: "GitRepoRemoved" }, possible: [] });
 }
 
 /** Forgets the receiver's positions. An open failure stays, because the receiver still waits for its end. */
-export function forgetPositions(stream: Received): void {
+export function clearPositions(stream: ReceivedState): void {
   change(stream, { acknowledged: null, possible: [] });
 }
 
 /** Forgets every commit of a former repository. */
-export function forgetCommits(stream: Received): void {
-  forgetPositions(stream);
-  change(stream, { deployedCommit: "", toldVersion: 0, runningUnreported: "" });
+export function clearReceivedCommits(stream: ReceivedState): void {
+  clearPositions(stream);
+  change(stream, { deployedCommit: "", reportedVersion: 0, runningUnreported: "" });
 }
 
 /** Moves all positions to unused epochs, so that Fleet's current state is trusted. Possible ones stay unacknowledged. */
-export function renewEpochs(stream: Received): void {
-  const epochs = possiblePositions(stream).map((it) => it.epoch);
-  const laterBy = 1 + Math.max(...epochs) - Math.min(...epochs);
-  const later = (it: ReceiverPosition): ReceiverPosition => ({ ...it, epoch: it.epoch + laterBy });
-  change(stream, { acknowledged: stream.acknowledged && later(stream.acknowledged), possible: stream.possible.map(later) });
+export function renewEpochs(stream: ReceivedState): void {
+  const epochs = listPossiblePositions(stream).map((it) => it.epoch);
+  const offset = 1 + Math.max(...epochs) - Math.min(...epochs);
+  const shiftEpoch = (it: ReceiverPosition): ReceiverPosition => ({ ...it, epoch: it.epoch + offset });
+  change(stream, {
+    acknowledged: stream.acknowledged && shiftEpoch(stream.acknowledged),
+    possible: stream.possible.map(shiftEpoch),
+  });
 }
 
 /** Takes what was received from a process that has sent more than this one. */
-export function adoptReceived(stream: Received, other: Received): void {
-  const { acknowledged, possible, deployedCommit, toldVersion, runningUnreported, hasOpenFailure, shownText, shownCauseId } =
+export function adoptReceived(stream: ReceivedState, other: ReceivedState): void {
+  const { acknowledged, possible, deployedCommit, reportedVersion, runningUnreported, hasOpenFailure, shownText, shownCauseId } =
     other;
   change(stream, {
     acknowledged,
     possible,
     deployedCommit,
-    toldVersion,
+    reportedVersion,
     runningUnreported,
     hasOpenFailure,
     shownText,
@@ -204,9 +213,9 @@ export function adoptReceived(stream: Received, other: Received): void {
 }
 
 /** Adds what another process may have sent before this one. */
-export function adoptPossible(
-  stream: Received,
-  { possible, hasOpenFailure }: Pick<Received, "possible" | "hasOpenFailure">,
+export function adoptPossiblePositions(
+  stream: ReceivedState,
+  { possible, hasOpenFailure }: Pick<ReceivedState, "possible" | "hasOpenFailure">,
 ): void {
   change(stream, { possible: [...possible, ...stream.possible], hasOpenFailure: hasOpenFailure || stream.hasOpenFailure });
 }

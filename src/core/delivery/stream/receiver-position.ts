@@ -9,14 +9,14 @@ import type { RolloutKey } from "../../verdict/rollout.ts";
  */
 export interface ReceiverPosition extends Position {
   readonly event: EventType | "any";
-  /** The attempt at the commit (`attemptOf`). A forced sync or a changed spec starts a new attempt. */
+  /** The attempt at the commit (`toAttemptId`). A forced sync or a changed spec starts a new attempt. */
   readonly attempt: string;
   /** The newer commit that the receiver saw before the rollback to `commit`; "" outside a rollback. */
   readonly rolledBackFrom: string;
 }
 
 /** All positions that the receiver has seen or may have seen, in the order of sending. */
-export function possiblePositions({
+export function listPossiblePositions({
   acknowledged,
   possible,
 }: {
@@ -31,28 +31,28 @@ export function isSamePosition(a: ReceiverPosition, b: ReceiverPosition): boolea
 }
 
 /** The position to which a message brings its receiver. */
-export function positionOf(message: Message): ReceiverPosition {
+export function getMessagePosition(message: Message): ReceiverPosition {
   return {
     epoch: message.epoch,
     commit: message.event === "GitRepoRolledBack" ? message.rolledBackTo : message.commit,
     event: message.event,
-    attempt: attemptOf(message.rollout.key),
+    attempt: toAttemptId(message.rollout.key),
     rolledBackFrom: message.event === "GitRepoRolledBack" ? message.commit : message.rolledBackFrom,
   };
 }
 
-/** Like `positionOf`, but uses `endedIn` if the reported state has ended since. */
-export function positionAfter(message: Message): ReceiverPosition {
-  const position = positionOf(message);
+/** Like `getMessagePosition`, but uses `endedIn` if the reported state has ended since. */
+export function getFinalPosition(message: Message): ReceiverPosition {
+  const position = getMessagePosition(message);
   return { ...position, event: message.endedIn ?? position.event };
 }
 
 /** A short id of one attempt to deploy a commit, used only for comparing. */
-export function attemptOf({ commit, generation, forceSyncGeneration }: RolloutKey): string {
+export function toAttemptId({ commit, generation, forceSyncGeneration }: RolloutKey): string {
   return `${commit.slice(0, 12)}/${generation}/${forceSyncGeneration}`;
 }
 
-/** True if `attempt`, an id from `attemptOf`, is an attempt to deploy this commit. */
+/** True if `attempt`, an id from `toAttemptId`, is an attempt to deploy this commit. */
 export function isAttemptAt(attempt: string, commit: string): boolean {
   return attempt.startsWith(`${commit.slice(0, 12)}/`);
 }

@@ -1,15 +1,15 @@
-import { postponeGivingUp } from "./front.ts";
+import { postponeGivingUp } from "./queue-head.ts";
 import type { Journal } from "./journal.ts";
 import { recordJournal } from "./observed.ts";
-import { endOrphanhood } from "./orphanhood.ts";
+import { clearOrphanState } from "./orphan-state.ts";
 import { type DeliveryState, markUnsaved } from "./state.ts";
 import type { StreamState } from "./stream.ts";
 
 /** Ends the stream's time as an orphan. */
-export function resume(state: DeliveryState, stream: StreamState, now: number): void {
+export function resumeStream(state: DeliveryState, stream: StreamState, now: number): void {
   if (stream.orphanedFor === "") return;
-  endOrphanhood(stream);
-  recordJournal(stream, withoutBundles(stream.journal));
+  clearOrphanState(stream);
+  recordJournal(stream, clearLastRunBundles(stream.journal));
   postponeGivingUp(stream, now);
   markUnsaved(state, stream, { isUrgent: false, now });
 }
@@ -18,6 +18,6 @@ export function resume(state: DeliveryState, stream: StreamState, now: number): 
  * Forgets the bundles of the last success, for a stream that has not followed its GitRepo for a while and may have missed
  * changes. The next success is the new baseline.
  */
-export function withoutBundles(journal: Journal): Journal {
+export function clearLastRunBundles(journal: Journal): Journal {
   return journal.lastRun === undefined ? journal : { ...journal, lastRun: { previous: journal.lastRun.previous } };
 }

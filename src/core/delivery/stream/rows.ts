@@ -7,7 +7,7 @@ import { type Change, changeStream } from "./change.ts";
  * The rollouts that a stream shows as rows in comments. The ledger says which row each pull request gets. `deployedRow` is never
  * newer than `row`.
  */
-export interface Rows {
+export interface StreamRows {
   /** The row of the last acknowledged message; null if there is none. */
   readonly row: CommentRow | null;
   /** The row of the last acknowledged message that reported a commit as deployed. */
@@ -18,29 +18,29 @@ export interface Rows {
   readonly bundleWaits?: readonly BundleWait[] | undefined;
 }
 
-const change: Change<Rows> = changeStream;
+const change: Change<StreamRows> = changeStream;
 
-export function acknowledgeRow(stream: Rows, row: CommentRow, { isDeployed }: { isDeployed: boolean }): void {
+export function acknowledgeRow(stream: StreamRows, row: CommentRow, { isDeployed }: { isDeployed: boolean }): void {
   change(stream, { row, deployedRow: isDeployed ? row : stream.deployedRow });
 }
 
-export function noteSettling(stream: Rows, settling: readonly number[]): void {
+export function setSettlingPullRequests(stream: StreamRows, settling: readonly number[]): void {
   if (!isSameValue(settling, stream.settling)) change(stream, { settling });
 }
 
-export function noteBundleWaits(stream: Rows, bundleWaits: Rows["bundleWaits"]): void {
+export function setBundleWaits(stream: StreamRows, bundleWaits: StreamRows["bundleWaits"]): void {
   if (bundleWaits !== stream.bundleWaits) change(stream, { bundleWaits });
 }
 
-export function forgetRows(stream: Rows): void {
+export function clearStreamRows(stream: StreamRows): void {
   change(stream, { row: null, deployedRow: null });
 }
 
-export function adoptRows(stream: Rows, { row, deployedRow }: Rows): void {
+export function adoptStreamRows(stream: StreamRows, { row, deployedRow }: StreamRows): void {
   change(stream, { row, deployedRow });
 }
 
-/** True for the row of a commit that took the GitRepo off the target (`isRemoval`). */
+/** True for the row of a commit that took the GitRepo off the target (`isRemovalRollout`). */
 export function isRemovalRow(row: CommentRow | null): boolean {
   return (row?.state === "deployed" || row?.state === "rolledBack") && row.total === 0;
 }

@@ -1,11 +1,15 @@
 import { areOnOneHost } from "../../destination/account.ts";
-import { traitsOf } from "../../destination/traits.ts";
-import { isPreview } from "./followed.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
+import { isPreviewSubject } from "./followed-subjects.ts";
 import { isRemovalRow } from "./rows.ts";
 import type { StreamState } from "./stream.ts";
 
 /** These orphans get no row: they have no deployment to show, or another shard reports it. A muted stream keeps its row. */
-const gone: ReadonlySet<StreamState["orphanedFor"]> = new Set<StreamState["orphanedFor"]>(["moved", "unreported", "vacant"]);
+const reasonsWithoutRow: ReadonlySet<StreamState["orphanedFor"]> = new Set<StreamState["orphanedFor"]>([
+  "moved",
+  "unreported",
+  "vacant",
+]);
 
 /**
  * True if another stream of the repository writes to the same comments. Previews have a separate comment. So does a tenant whose
@@ -15,9 +19,9 @@ export function sharesComment(other: StreamState, stream: StreamState): boolean 
   const { notification, destination, subject } = stream.identity;
   return (
     other !== stream &&
-    traitsOf(other.destinationType).keepsRow &&
-    (isPreview(subject) ? other.identity.subject === subject : !isPreview(other.identity.subject)) &&
-    (!gone.has(other.orphanedFor) || (other.orphanedFor === "vacant" && isRemovalRow(other.row))) &&
+    getDestinationTraits(other.destinationType).keepsRow &&
+    (isPreviewSubject(subject) ? other.identity.subject === subject : !isPreviewSubject(other.identity.subject)) &&
+    (!reasonsWithoutRow.has(other.orphanedFor) || (other.orphanedFor === "vacant" && isRemovalRow(other.row))) &&
     areOnOneHost([other.account, stream.account]) &&
     (notification.kind === "Notification" || other.owner === stream.owner) &&
     other.identity.destination === destination &&

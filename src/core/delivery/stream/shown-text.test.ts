@@ -1,17 +1,17 @@
 import { expect, test } from "vitest";
-import { sampleMessage } from "../../message/sample-message.ts";
-import { isUnderWayShown, shownText } from "./shown-text.ts";
+import { createSampleMessage } from "../../message/sample-message.ts";
+import { isProgressShown, computeShownText } from "./shown-text.ts";
 
 test("a check run does not show a young rollout, unless its Pods show a fault", () => {
-  const sample = sampleMessage("GitRepoDeploying");
+  const sample = createSampleMessage("GitRepoDeploying");
   const isShown = (causeId?: string) =>
-    isUnderWayShown("checkRun", { ...sample, rollout: { ...sample.rollout, startedMs: sample.createdMs, causeId } });
+    isProgressShown("checkRun", { ...sample, rollout: { ...sample.rollout, startedMs: sample.createdMs, causeId } });
   expect([isShown(), isShown("cause")]).toEqual([false, true]);
 });
 
 test.each([1, 3])("another restart of a Pod is no other text, with %i failing clusters", (count) => {
   const textAfter = (restarts: number) => {
-    const { rollout, ...sample } = sampleMessage("GitRepoFailed");
+    const { rollout, ...sample } = createSampleMessage("GitRepoFailed");
     const message = `web crashes: exit code 1, ${restarts} restarts (seen on c1)`;
     const failedNames = ["c1", "c2", "c3"].slice(0, count);
     const failure = {
@@ -20,7 +20,7 @@ test.each([1, 3])("another restart of a Pod is no other text, with %i failing cl
       clusters: failedNames.map((cluster) => ({ cluster, bundle: "web", message })),
     } as const;
     const clusters = { ...rollout.clusters, total: count, ready: 0, failed: count, failedNames };
-    return shownText("commitStatus", { ...sample, rollout: { ...rollout, failure, clusters } });
+    return computeShownText("commitStatus", { ...sample, rollout: { ...rollout, failure, clusters } });
   };
   expect(textAfter(4)).toContain("exit code 1");
   expect(textAfter(5)).toBe(textAfter(4));

@@ -1,4 +1,4 @@
-import { causeOf, siblingNamesOf } from "./siblings.ts";
+import { getMessageCause, listSiblingNames } from "./siblings.ts";
 import { StreamIndex } from "./stream-index.ts";
 import type { StreamState } from "./stream.ts";
 
@@ -8,23 +8,23 @@ export class SiblingIndex {
   readonly #names = new WeakMap<StreamState, readonly string[]>();
   readonly #changed = new Set<StreamState>();
 
-  noteChange(stream: StreamState): void {
-    const mayHaveNames = (stream.apps ?? stream.sharedAlert ?? causeOf(stream.queue.at(-1))) !== undefined;
+  markChanged(stream: StreamState): void {
+    const mayHaveNames = (stream.apps ?? stream.sharedAlert ?? getMessageCause(stream.queue.at(-1))) !== undefined;
     if (mayHaveNames || this.#names.has(stream)) this.#changed.add(stream);
   }
 
   delete(stream: StreamState): void {
-    this.#rename(stream, []);
+    this.#reindex(stream, []);
   }
 
   /** A stream that has moved to another shard is nobody's sibling. */
-  of(name: string): Iterable<StreamState> {
-    for (const stream of this.#changed) this.#rename(stream, stream.orphanedFor === "moved" ? [] : siblingNamesOf(stream));
-    return this.#index.each(name);
+  lookUp(name: string): Iterable<StreamState> {
+    for (const stream of this.#changed) this.#reindex(stream, stream.orphanedFor === "moved" ? [] : listSiblingNames(stream));
+    return this.#index.iterate(name);
   }
 
   find(name: string, matches: (stream: StreamState) => boolean): StreamState | undefined {
-    for (const stream of this.of(name)) if (matches(stream)) return stream;
+    for (const stream of this.lookUp(name)) if (matches(stream)) return stream;
     return undefined;
   }
 
@@ -32,7 +32,7 @@ export class SiblingIndex {
     return this.find(name, matches) !== undefined;
   }
 
-  #rename(stream: StreamState, names: readonly string[]): void {
+  #reindex(stream: StreamState, names: readonly string[]): void {
     for (const name of this.#names.get(stream) ?? []) this.#index.delete(name, stream);
     for (const name of names) this.#index.add(name, stream);
     this.#names.set(stream, names);

@@ -1,14 +1,14 @@
 import { isSameValue } from "../../fleet/same-record.ts";
 import { type Change, changeStream } from "./change.ts";
-import type { Queue } from "./queue.ts";
+import type { StreamQueue } from "./queue.ts";
 import type { Message } from "../../message/message.ts";
 
 // Streams whose news has one cause are **siblings**. This file has what they show each other, and the names by which they find
 // each other in `DeliveryState.siblings`. sending/joining.ts decides what is joined.
 
 /** News of one app that has happened and is not queued yet, or that may come soon. */
-export interface Prospect {
-  /** See `AppNews.cause`. */
+export interface ExpectedUpdate {
+  /** See `AppUpdate.cause`. */
   readonly cause: string;
   readonly bundle: string;
   readonly sinceMs: number;
@@ -19,12 +19,12 @@ export interface Prospect {
 }
 
 /** What a GitRepo's own stream expects. */
-export interface Outlook {
-  /** By cause and `recordKeyOf`. */
-  readonly prospects: Readonly<Record<string, Prospect>>;
+export interface UpdateForecast {
+  /** By cause and `getAppRecordKey`. */
+  readonly expected: Readonly<Record<string, ExpectedUpdate>>;
   /** Equal for the GitRepos of one branch that have one receiver. */
   readonly branch: string;
-  /** The last commit whose effect `prospects` has shown; "" if there was none. */
+  /** The last commit whose effect `expected` has shown; "" if there was none. */
   readonly shownCommit: string;
   /** False if Fleet will not deploy a further commit within a message's wait. */
   readonly isFollowing: boolean;
@@ -34,7 +34,7 @@ export interface Outlook {
 }
 
 /** Whom the last message of an app's stream may wait for. */
-export interface SiblingWait extends Pick<Prospect, "cause" | "sinceMs" | "commit">, Pick<Outlook, "branch"> {
+export interface SiblingWait extends Pick<ExpectedUpdate, "cause" | "sinceMs" | "commit">, Pick<UpdateForecast, "branch"> {
   readonly untilMs: number;
   readonly gitRepoUid: string;
   readonly bundles: readonly string[];
@@ -43,14 +43,14 @@ export interface SiblingWait extends Pick<Prospect, "cause" | "sinceMs" | "commi
   /** The folders that the change has touched, with their parents; "all" if every GitRepo of the branch will meet the cause. */
   readonly folders: ReadonlySet<string> | "all";
   /** True for a success that something had held up. Earlier changes may have been freed with it. */
-  readonly isFreed: boolean;
+  readonly isUnblocked: boolean;
 }
 
 /** An alert whose key several streams have. It is stored with the message that opens it, and goes with the one that ends it. */
 export interface SharedAlert {
   /** No later alert has this key, so an end that is late or repeated closes no other alert. */
   readonly key: string;
-  /** The `AppNews.cause` of all its messages. */
+  /** The `AppUpdate.cause` of all its messages. */
   readonly id: string;
   /** The cause and the route of the first failure. */
   readonly origin: string;
@@ -62,7 +62,7 @@ export interface SharedAlert {
 }
 
 /** The first key of an alert and its further keys, each with the cause of its messages. A pager calls nobody for an open key. */
-export function keysOf({
+export function listSharedAlertKeys({
   key,
   id,
   escalations = 0,
@@ -72,28 +72,28 @@ export function keysOf({
 }
 
 /** Equal for the messages that one request may carry; undefined if the message goes alone. */
-export function causeOf(message: Message | undefined): string | undefined {
-  return (message?.appNews ?? message?.sharedNews)?.cause;
+export function getMessageCause(message: Message | undefined): string | undefined {
+  return (message?.appUpdate ?? message?.sharedUpdate)?.cause;
 }
 
-export interface Siblings {
+export interface SiblingState {
   /** Never stored, like `siblingWait`. After a restart, a stored message waits for nobody. */
-  readonly outlook?: Outlook | undefined;
+  readonly forecast?: UpdateForecast | undefined;
   readonly siblingWait?: SiblingWait | undefined;
   readonly sharedAlert?: SharedAlert | undefined;
 }
 
-const change: Change<Siblings> = changeStream;
+const change: Change<SiblingState> = changeStream;
 
-export function noteOutlook(stream: Siblings, outlook: Outlook | undefined): void {
-  if (!isSameValue(stream.outlook, outlook)) change(stream, { outlook });
+export function setForecast(stream: SiblingState, forecast: UpdateForecast | undefined): void {
+  if (!isSameValue(stream.forecast, forecast)) change(stream, { forecast });
 }
 
-export function noteSiblingWait(stream: Siblings, siblingWait: SiblingWait | undefined): void {
+export function setSiblingWait(stream: SiblingState, siblingWait: SiblingWait | undefined): void {
   if (stream.siblingWait !== siblingWait) change(stream, { siblingWait });
 }
 
-export function noteSharedAlert(stream: Siblings, sharedAlert: SharedAlert | undefined): void {
+export function setSharedAlert(stream: SiblingState, sharedAlert: SharedAlert | undefined): void {
   if (stream.sharedAlert !== sharedAlert) change(stream, { sharedAlert });
 }
 
@@ -103,23 +103,26 @@ export const siblingNames = {
   expecting: (cause: string) => `expecting ${cause}`,
   alerting: (origin: string) => `alerting ${origin}`,
   /** The GitRepos that have shown nothing of any commit after this one. */
-  standingAt: (branch: string, commit: string) => `at ${branch} ${commit}`,
+  stillAt: (branch: string, commit: string) => `at ${branch} ${commit}`,
   applying: (branch: string) => `applying ${branch}`,
   /** The streams that expect a success of this commit, or have queued one. */
   succeeding: (branch: string, commit: string) => `succeeding ${branch} ${commit}`,
 };
 
-export function siblingNamesOf({ queue, outlook, siblingWait, sharedAlert }: Siblings & Queue): readonly string[] {
-  const held = [...queue.flatMap((it) => causeOf(it) ?? []), ...(sharedAlert ? keysOf(sharedAlert).map((it) => it.cause) : [])];
+export function listSiblingNames({ queue, forecast, siblingWait, sharedAlert }: SiblingState & StreamQueue): readonly string[] {
+  const held = [
+    ...queue.flatMap((it) => getMessageCause(it) ?? []),
+    ...(sharedAlert ? listSharedAlertKeys(sharedAlert).map((it) => it.cause) : []),
+  ];
   const names = held.map(siblingNames.holding);
   if (sharedAlert !== undefined) names.push(siblingNames.alerting(sharedAlert.origin));
   if (queue.length > 0 && siblingWait?.commit) names.push(siblingNames.succeeding(siblingWait.branch, siblingWait.commit));
-  if (outlook === undefined) return names;
-  if (outlook.isFollowing) names.push(siblingNames.standingAt(outlook.branch, outlook.shownCommit));
-  if (outlook.isApplying) names.push(siblingNames.applying(outlook.branch));
-  for (const { cause, commit } of Object.values(outlook.prospects)) {
+  if (forecast === undefined) return names;
+  if (forecast.isFollowing) names.push(siblingNames.stillAt(forecast.branch, forecast.shownCommit));
+  if (forecast.isApplying) names.push(siblingNames.applying(forecast.branch));
+  for (const { cause, commit } of Object.values(forecast.expected)) {
     names.push(siblingNames.expecting(cause));
-    if (commit) names.push(siblingNames.succeeding(outlook.branch, commit));
+    if (commit) names.push(siblingNames.succeeding(forecast.branch, commit));
   }
   return names;
 }

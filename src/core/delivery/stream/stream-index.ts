@@ -4,12 +4,12 @@ import type { StreamState } from "./stream.ts";
 export class StreamIndex {
   readonly #streams = new Map<string, Set<StreamState>>();
 
-  of(name: string): StreamState[] {
+  list(name: string): StreamState[] {
     return [...(this.#streams.get(name) ?? [])];
   }
 
   /** Makes no copy, so a search costs only as much as it reads. */
-  each(name: string): Iterable<StreamState> {
+  iterate(name: string): Iterable<StreamState> {
     return this.#streams.get(name) ?? [];
   }
 

@@ -1,20 +1,20 @@
 import { emptyLedger } from "../../pull-requests/ledger.ts";
 import type { NotificationIdentity } from "../../notification/rule.ts";
-import { newFront, type Tries } from "./front.ts";
+import { newQueueHead, type SendState } from "./queue-head.ts";
 import { emptyJournal } from "./journal.ts";
-import type { Received } from "./received.ts";
-import type { Attachment } from "./attachment.ts";
-import type { Orphanhood } from "./orphanhood.ts";
-import type { Observed } from "./observed.ts";
-import type { Obstacles } from "./obstacles.ts";
-import type { Queue } from "./queue.ts";
-import type { Saves } from "./saves.ts";
-import type { Rows } from "./rows.ts";
-import type { Threaded } from "./thread.ts";
-import { traitsOf } from "../../destination/traits.ts";
-import type { Apps } from "./told-apps.ts";
-import type { Alerted } from "./alerted.ts";
-import type { Siblings } from "./siblings.ts";
+import type { ReceivedState } from "./received.ts";
+import type { StreamAttachment } from "./attachment.ts";
+import type { OrphanState } from "./orphan-state.ts";
+import type { ObservedState } from "./observed.ts";
+import type { ReportBlockers } from "./blockers.ts";
+import type { StreamQueue } from "./queue.ts";
+import type { SaveState } from "./saves.ts";
+import type { StreamRows } from "./rows.ts";
+import type { ThreadState } from "./thread.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
+import type { AppReportState } from "./reported-apps.ts";
+import type { AlertedReceivers } from "./alerted-receivers.ts";
+import type { SiblingState } from "./siblings.ts";
 
 /** Names a stream: the ordered messages for one (Notification, destination, GitRepo, target, subject). */
 export interface StreamIdentity {
@@ -26,20 +26,33 @@ export interface StreamIdentity {
   readonly target: string;
   /**
    * What the stream is about; "" for rollouts. Other subjects are the GitRepo itself, apps, a bundle on a cluster, a cluster
-   * (core/reports), a preview or a source (followed.ts), or the place where a cleanup stream closes marks or an alert.
+   * (core/reports), a preview or a source (followed-subjects.ts), or the place where a cleanup stream closes marks or an alert.
    */
   readonly subject: string;
 }
 
 /** A stream's state, all read-only. Each group of fields has a file in this folder, and only that file changes the group. */
 export interface StreamState
-  extends Attachment, Orphanhood, Observed, Obstacles, Queue, Tries, Saves, Received, Rows, Threaded, Apps, Alerted, Siblings {
+  extends
+    StreamAttachment,
+    OrphanState,
+    ObservedState,
+    ReportBlockers,
+    StreamQueue,
+    SendState,
+    SaveState,
+    ReceivedState,
+    StreamRows,
+    ThreadState,
+    AppReportState,
+    AlertedReceivers,
+    SiblingState {
   readonly key: string;
   readonly identity: StreamIdentity;
 }
 
 /** True if the stream has messages to send. The messages of a moved stream are sent by another shard. */
-export function isPending({ queue, orphanedFor }: StreamState): boolean {
+export function hasPendingMessages({ queue, orphanedFor }: StreamState): boolean {
   return queue.length > 0 && orphanedFor !== "moved";
 }
 
@@ -47,34 +60,36 @@ export function isPending({ queue, orphanedFor }: StreamState): boolean {
  * True if the stream's changes may stay unsaved for long: it writes a history, has no trouble, and is not the stream that stores
  * the GitRepo's rollout memory.
  */
-export function isUnhurried({ destinationType, rolloutMemory, lastError, stuck, orphanedFor }: StreamState): boolean {
-  const isCalm = lastError === "" && stuck === undefined && orphanedFor === "";
-  return traitsOf(destinationType).keepsRollouts === true && rolloutMemory === "" && isCalm;
+export function canFlushLazily({ destinationType, rolloutMemory, lastError, stuck, orphanedFor }: StreamState): boolean {
+  const isHealthy = lastError === "" && stuck === undefined && orphanedFor === "";
+  return getDestinationTraits(destinationType).keepsRollouts === true && rolloutMemory === "" && isHealthy;
 }
 
 /** True if the queued messages must not be sent. A vacant stream with `order: every` still sends its whole queue. */
-export function isMuted({ orphanedFor, rule, queue }: Pick<StreamState, "orphanedFor" | "rule" | "queue">): boolean {
+export function isStreamMuted({ orphanedFor, rule, queue }: Pick<StreamState, "orphanedFor" | "rule" | "queue">): boolean {
   if (orphanedFor === "muted" || orphanedFor === "suspended") return true;
-  const isLeft = orphanedFor === "unreported" || (orphanedFor === "vacant" && rule?.order !== "every");
+  const isAbandoned = orphanedFor === "unreported" || (orphanedFor === "vacant" && rule?.order !== "every");
   // A target that is gone still gets the message that ends an open failure or rollout (core/reports/events/failure-gone.ts).
   const { event, endsFailure, endsRollout } = queue.at(-1) ?? {};
-  return isLeft && event !== "AppRemoved" && !(event === "GitRepoRemoved" && (endsFailure === true || endsRollout !== undefined));
+  return (
+    isAbandoned && event !== "AppRemoved" && !(event === "GitRepoRemoved" && (endsFailure === true || endsRollout !== undefined))
+  );
 }
 
 /**
  * True if the stream must not send because it is moved, muted or suspended. A muted or suspended stream still closes its pending
  * marks (reports/commits/orphan.ts).
  */
-export function isSilenced(stream: StreamState): boolean {
-  const { marksCommits, keepsRow } = traitsOf(stream.destinationType);
+export function isSendingDisabled(stream: StreamState): boolean {
+  const { marksCommits, keepsRow } = getDestinationTraits(stream.destinationType);
   const isClosing = keepsRow && stream.orphanedFor === "vacant" && stream.queue[0]?.event === "GitRepoRemoved";
-  const isMutedNow = (isMuted(stream) && !isClosing) || stream.rule?.suspended === true;
+  const isMutedNow = (isStreamMuted(stream) && !isClosing) || stream.rule?.suspended === true;
   return stream.orphanedFor === "moved" || (isMutedNow && !marksCommits);
 }
 
 export type ReportingRule = Pick<StreamIdentity, "notification" | "destination" | "target">;
 
-export function identityOf(
+export function buildStreamIdentity(
   { notification, destination, target }: ReportingRule,
   gitRepo: { readonly namespace: string; readonly name: string },
   subject: string,
@@ -82,16 +97,16 @@ export function identityOf(
   return { notification, destination, gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name, target, subject };
 }
 
-export function streamKey(identity: StreamIdentity): string {
+export function toStreamKey(identity: StreamIdentity): string {
   const { notification } = identity;
-  const named = `${notification.kind}/${notification.namespace}/${notification.name}/${identity.destination}`;
+  const prefix = `${notification.kind}/${notification.namespace}/${notification.name}/${identity.destination}`;
   const subject = identity.subject === "" ? "" : `:${identity.subject}`;
-  return `${named}:${identity.gitRepoNamespace}/${identity.gitRepoName}:${identity.target}${subject}`;
+  return `${prefix}:${identity.gitRepoNamespace}/${identity.gitRepoName}:${identity.target}${subject}`;
 }
 
 export function newStream(identity: StreamIdentity): StreamState {
   return {
-    key: streamKey(identity),
+    key: toStreamKey(identity),
     identity,
     gitRepoUid: "",
     app: undefined,
@@ -108,9 +123,9 @@ export function newStream(identity: StreamIdentity): StreamState {
     origin: "",
     acknowledged: null,
     possible: [],
-    stored: { possible: [], openCommits: [], untold: [], markName: "", messageId: "", sequence: 0 },
+    stored: { possible: [], openCommits: [], unreported: [], markName: "", messageId: "", sequence: 0 },
     deployedCommit: "",
-    toldVersion: 0,
+    reportedVersion: 0,
     runningUnreported: "",
     hasOpenFailure: false,
     journal: emptyJournal,
@@ -120,8 +135,8 @@ export function newStream(identity: StreamIdentity): StreamState {
     queue: [],
     triedSinceMs: 0,
     unanswered: null,
-    unplaced: [],
-    front: newFront(),
+    toRequeue: [],
+    head: newQueueHead(),
     isTextOutdated: false,
     shownText: "",
     row: null,
@@ -142,11 +157,11 @@ export function newStream(identity: StreamIdentity): StreamState {
 }
 
 /** Compares two copies of a stream. `sequence` goes first: a recreated stream is later, although it was saved less often. */
-export function isLater(one: StreamState, other: StreamState): boolean {
+export function isNewerStreamCopy(one: StreamState, other: StreamState): boolean {
   return one.sequence === other.sequence ? one.revision > other.revision : one.sequence > other.sequence;
 }
 
 /** `namespace/name` of the GitRepo that the stream is about. */
-export function gitRepoNameOf({ identity }: Pick<StreamState, "identity">): string {
+export function getStreamGitRepoName({ identity }: Pick<StreamState, "identity">): string {
   return `${identity.gitRepoNamespace}/${identity.gitRepoName}`;
 }

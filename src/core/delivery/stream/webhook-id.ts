@@ -1,8 +1,8 @@
-import { messageIdOf } from "../../message/message-id.ts";
+import { buildMessageId } from "../../message/message-id.ts";
 import type { Message } from "../../message/message.ts";
-import { streamName } from "../../message/stream-name.ts";
+import { formatStreamName } from "../../message/stream-name.ts";
 import type { Rule } from "../../notification/rule.ts";
-import { traitsOf } from "../../destination/traits.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
 import { isWebhook } from "../../destination/kinds.ts";
 
 /**
@@ -10,14 +10,14 @@ import { isWebhook } from "../../destination/kinds.ts";
  * with the same body. A changed template or destination makes another body, and so another id. The hash includes `createdMs`,
  * because a recreated GitRepo or a deleted Delivery restarts the sequence.
  */
-export function withWebhookId(message: Message, stream: string, rule: Rule | null): Message {
-  const name = streamName(message, stream);
-  const place = [name, message.epoch, message.commit, message.event, message.sequence, message.createdMs, bodyKey(rule)];
-  return { ...message, id: messageIdOf(place.join("\n")) };
+export function assignWebhookId(message: Message, stream: string, rule: Rule | null): Message {
+  const name = formatStreamName(message, stream);
+  const idParts = [name, message.epoch, message.commit, message.event, message.sequence, message.createdMs, computeBodyKey(rule)];
+  return { ...message, id: buildMessageId(idParts.join("\n")) };
 }
 
-function bodyKey(rule: Rule | null): string {
-  if (rule === null || !traitsOf(rule.config.type).repeatsMessage) return "";
+function computeBodyKey(rule: Rule | null): string {
+  if (rule === null || !getDestinationTraits(rule.config.type).repeatsMessage) return "";
   if (!isWebhook(rule.config)) return JSON.stringify(rule.config);
   const { url, urlSecret, format, contentType, body, followUp, mentions, mentionGroup } = rule.config;
   return JSON.stringify([

@@ -1,8 +1,8 @@
 import { commitStatus } from "../kinds/commit-status.ts";
 import { pullRequestComment } from "../kinds/pull-request-comment.ts";
-import { tokenHost } from "./token-host.ts";
+import { defineTokenHost } from "./token-host.ts";
 
-export const gitea = tokenHost({
+export const gitea = defineTokenHost({
   title: "Gitea",
   numberPrefix: "#",
   publicHost: "gitea.com",

@@ -1,17 +1,17 @@
 import { z } from "zod";
-import { checked, complainOfChoice } from "../../fields/shared-schemas.ts";
-import { type SecretSchema, secretWithoutKey } from "../../fields/secret-schema.ts";
+import { addValidation, validateExactlyOne } from "../../fields/shared-schemas.ts";
+import { type SecretSchema, omitSecretKey } from "../../fields/secret-schema.ts";
 
 const authKinds = ["tokenSecretRef", "appSecretRef"] as const;
 
 /** Credentials that are used in place of Signalman's own GitHub App or token. */
-export function gitHubAuthSchema(secret: SecretSchema) {
+export function createGitHubAuthSchema(secret: SecretSchema) {
   const fields = {
     tokenSecretRef: secret.describe("A GitHub token."),
-    appSecretRef: secretWithoutKey(secret).describe("Secret with the appId and privateKey (PEM) of a GitHub App."),
+    appSecretRef: omitSecretKey(secret).describe("Secret with the appId and privateKey (PEM) of a GitHub App."),
   };
-  return checked(z.strictObject(fields).partial(), {
-    complain: (auth) => complainOfChoice(auth, { code: "InvalidAuth", owner: "auth", choices: authKinds }),
+  return addValidation(z.strictObject(fields).partial(), {
+    validate: (auth) => validateExactlyOne(auth, { code: "InvalidAuth", owner: "auth", choices: authKinds }),
     cel: [
       {
         rule: "has(self.tokenSecretRef) != has(self.appSecretRef)",

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { statusUrlSchema } from "../../fields/url-schema.ts";
 import { noTraits } from "../destination-traits.ts";
 import { markEvents } from "../event-types.ts";
-import { type HostKind, plainContext } from "../kind.ts";
+import { type HostKind, formatDefaultContext } from "../kind.ts";
 import { statusScopeSchema } from "./status-scope.ts";
 
 export interface CheckRunConfig {
@@ -29,5 +29,5 @@ export const checkRun: HostKind<typeof schema, CheckRunConfig> = {
   config: ({ detailsUrl = "", scope }) => ({ type: "checkRun", detailsUrl, ...(scope === "apps" && { scope }) }),
   onByDefault: markEvents,
   traits: { ...noTraits, marksCommits: true, followsText: "closely", namesPullRequests: true },
-  naming: { noun: "check run", nameOf: (_, place) => `${plainContext(place)} rollout`, written: () => ({}) },
+  naming: { noun: "check run", getName: (_, scope) => `${formatDefaultContext(scope)} rollout`, toSpec: () => ({}) },
 };

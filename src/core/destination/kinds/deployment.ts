@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { limits } from "../../limits.ts";
-import { text } from "../../fields/shared-schemas.ts";
-import { templateComplaints } from "../../fields/template-complaints.ts";
+import { createTextSchema } from "../../fields/shared-schemas.ts";
+import { validateTemplate } from "../../fields/validate-template.ts";
 import { environmentUrlSchema, statusUrlSchema } from "../../fields/url-schema.ts";
 import { noTraits } from "../destination-traits.ts";
 import { markEvents } from "../event-types.ts";
@@ -21,11 +21,11 @@ export interface DeploymentConfig {
 
 const schema = z
   .strictObject({
-    environment: text({
+    environment: createTextSchema({
       max: limits.environmentMax,
       code: "MissingField",
       allowed: "a valid environment name or template",
-      complain: (value) => templateComplaints(value, { contentType: "text/plain" })[0] ?? null,
+      validate: (value) => validateTemplate(value, { contentType: "text/plain" })[0] ?? null,
     })
       .optional()
       .describe(

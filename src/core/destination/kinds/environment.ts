@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { text } from "../../fields/shared-schemas.ts";
-import { templateComplaints } from "../../fields/template-complaints.ts";
+import { createTextSchema } from "../../fields/shared-schemas.ts";
+import { validateTemplate } from "../../fields/validate-template.ts";
 import { streamShape } from "../../template/shape.ts";
 import { hostEvents } from "../event-types.ts";
-import type { CommitPlace, HostKind } from "../kind.ts";
-import { renderName } from "../render-name.ts";
+import type { MarkScope, HostKind } from "../kind.ts";
+import { renderMarkName } from "../render-name.ts";
 import { deployment } from "./deployment.ts";
 
 export interface EnvironmentConfig {
@@ -15,12 +15,12 @@ export interface EnvironmentConfig {
 
 const schema = z
   .strictObject({
-    environment: text({
+    environment: createTextSchema({
       max: 255,
       pattern: "^([-A-Za-z0-9_./ ]|\\{\\{[^{}]*\\}\\})+$",
       code: "InvalidName",
       allowed: 'a valid environment name or template. Use letters, digits, spaces, "-", "_", "." and "/"',
-      complain: (value) => templateComplaints(value, { contentType: "text/plain", shape: streamShape })[0] ?? null,
+      validate: (value) => validateTemplate(value, { contentType: "text/plain", shape: streamShape })[0] ?? null,
     })
       .optional()
       .describe(
@@ -38,11 +38,11 @@ export const environment: HostKind<typeof schema, EnvironmentConfig> = {
   config: ({ environment = "" }) => ({ type: "environment", environment }),
   onByDefault: hostEvents,
   traits: { ...deployment.traits, showsEnvironment: false },
-  naming: { noun: "environment", nameOf, written: (name) => ({ environment: name }) },
+  naming: { noun: "environment", getName: formatEnvironmentName, toSpec: (name) => ({ environment: name }) },
 };
 
 /** The environment's name. The default has no "/", because GitLab links no merge requests to such an environment. */
-function nameOf(config: EnvironmentConfig, place: CommitPlace): string {
-  if (config.environment !== "") return renderName(config, config.environment, place);
-  return [place.gitRepo.namespace, place.gitRepo.name, place.target].filter((it) => it !== "").join(".");
+function formatEnvironmentName(config: EnvironmentConfig, scope: MarkScope): string {
+  if (config.environment !== "") return renderMarkName(config, config.environment, scope);
+  return [scope.gitRepo.namespace, scope.gitRepo.name, scope.target].filter((it) => it !== "").join(".");
 }

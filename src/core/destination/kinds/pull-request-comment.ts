@@ -2,8 +2,8 @@ import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { gitHubMarkdown } from "../../template/escaping.ts";
 import { commentShape } from "../../template/shape.ts";
-import { dnsLabel, mapOf, text } from "../../fields/shared-schemas.ts";
-import { templateComplaints } from "../../fields/template-complaints.ts";
+import { createDnsLabelSchema, createMapSchema, createTextSchema } from "../../fields/shared-schemas.ts";
+import { validateTemplate } from "../../fields/validate-template.ts";
 import { noTraits } from "../destination-traits.ts";
 import { hostEvents } from "../event-types.ts";
 import type { HostKind } from "../kind.ts";
@@ -14,7 +14,7 @@ export interface PullRequestCommentConfig {
   readonly body: string;
   /** Whether a failure or a rollback also gets a new comment that mentions the author (core/message/comment/announcement.ts). */
   readonly announceFailures?: boolean | undefined;
-  /** `cherryPicks`, `previews` and `sources` choose further pull requests to comment on (core/reports/origins/concerned.ts). */
+  /** `cherryPicks`, `previews` and `sources` choose further pull requests to comment on (core/reports/origins/related-streams.ts). */
   readonly cherryPicks?: boolean | undefined;
   readonly previews?: boolean | undefined;
   readonly sources?: Readonly<Record<string, string>> | undefined;
@@ -22,7 +22,7 @@ export interface PullRequestCommentConfig {
 
 const sourcesMax = 100;
 
-const sourceRepository = text({
+const sourceRepository = createTextSchema({
   max: 255,
   pattern: "^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)+$",
   code: "InvalidName",
@@ -31,12 +31,12 @@ const sourceRepository = text({
 
 const schema = z
   .strictObject({
-    body: text({
+    body: createTextSchema({
       max: limits.templateSourceMax,
       pattern: "\\S",
       code: "MissingField",
       allowed: "a valid comment body. Use non-blank Markdown or a template",
-      complain: (value) => templateComplaints(value, { contentType: gitHubMarkdown, shape: commentShape })[0] ?? null,
+      validate: (value) => validateTemplate(value, { contentType: gitHubMarkdown, shape: commentShape })[0] ?? null,
     })
       .optional()
       .describe(
@@ -56,7 +56,7 @@ const schema = z
       .boolean()
       .optional()
       .describe("Also comments on open pull requests from the branch that a GitRepo tracks. Default: false."),
-    sources: mapOf(dnsLabel("a valid source name"), sourceRepository, { max: sourcesMax })
+    sources: createMapSchema(createDnsLabelSchema("a valid source name"), sourceRepository, { max: sourcesMax })
       .optional()
       .describe(
         "Application repositories on the same host whose pull requests also receive comments, such as cart: acme/cart. Set the label source.signalman.dev/cart in fleet.yaml to the full SHA that the bundle deploys.",

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { text } from "../../fields/shared-schemas.ts";
+import { createTextSchema } from "../../fields/shared-schemas.ts";
 import { noTraits } from "../destination-traits.ts";
 import { markEvents } from "../event-types.ts";
 import type { HostKind } from "../kind.ts";
@@ -14,7 +14,7 @@ export interface RepositoryDispatchConfig {
 
 const schema = z
   .strictObject({
-    eventType: text({
+    eventType: createTextSchema({
       max: dispatchEventTypeMax,
       pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*$",
       code: "InvalidName",

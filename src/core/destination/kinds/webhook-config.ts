@@ -85,6 +85,6 @@ export interface WebhookConfig {
 }
 
 /** False for methods whose requests have no body (RFC 9110 §9.3.1: a body has no meaning, and some servers refuse it). */
-export function hasBody(method: WebhookMethod): boolean {
+export function methodHasBody(method: WebhookMethod): boolean {
   return method !== "GET" && method !== "HEAD";
 }

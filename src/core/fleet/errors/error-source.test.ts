@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { SecretValueUsers, deploymentSourceOf, takesValuesFromSecret } from "./error-source.ts";
+import { SecretValueTracker, newDeploymentErrorSource, takesValuesFromSecret } from "./error-source.ts";
 
 const secretValueUsers = { helm: { valuesFrom: [{ configMapKeyRef: { name: "a" } }, { secretKeyRef: { name: "b" } }] } };
 
@@ -17,9 +17,9 @@ test.each([
 });
 
 test("a BundleDeployment counts as fed until it runs well without the Secret", () => {
-  const deployments = new SecretValueUsers();
+  const deployments = new SecretValueTracker();
   const follow = (options: object, [wanted, applied]: string, deployed: string) =>
-    deployments.follow("BundleDeployment", {
+    deployments.observe("BundleDeployment", {
       metadata: { uid: "u" },
       spec: { deploymentID: wanted, options },
       status: { appliedDeploymentID: applied, conditions: [{ type: "Deployed", status: deployed }] },
@@ -34,12 +34,12 @@ test("a BundleDeployment counts as fed until it runs well without the Secret", (
 });
 
 test("a Cluster's templateValues feed what is on that cluster, and the Bundles that can target it", () => {
-  const objects = new SecretValueUsers();
+  const objects = new SecretValueTracker();
   const cluster = (namespace: string, templateValues: object) =>
-    objects.follow("Cluster", { metadata: { namespace, name: "oslo" }, spec: { templateValues } });
-  const bundleIn = (namespace: string) => objects.follow("Bundle", { metadata: { namespace } });
+    objects.observe("Cluster", { metadata: { namespace, name: "oslo" }, spec: { templateValues } });
+  const bundleIn = (namespace: string) => objects.observe("Bundle", { metadata: { namespace } });
   const failingOn = (name: string) =>
-    objects.follow("BundleDeployment", {
+    objects.observe("BundleDeployment", {
       metadata: { uid: name, labels: { "fleet.cattle.io/cluster-namespace": "team-a", "fleet.cattle.io/cluster": name } },
       status: { conditions: [{ status: "False" }] },
     });
@@ -52,7 +52,7 @@ test("a Cluster's templateValues feed what is on that cluster, and the Bundles t
 });
 
 test("the command holds nothing that a shell would run", () => {
-  expect(deploymentSourceOf({ metadata: { name: "a; rm x" } }, true).object).toContainEqual({
+  expect(newDeploymentErrorSource({ metadata: { name: "a; rm x" } }, true).object).toContainEqual({
     "-A": true,
     "--field-selector": "metadata.name=NAME",
   });

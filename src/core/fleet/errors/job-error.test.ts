@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { jobErrors, ofDependency, ofDownload, ofGit, ofIndex, ofRegistry } from "../../../../test/support/samples/job-errors.ts";
-import { type JobFault, mayPass, readJobError } from "./job-error.ts";
+import { type JobError, isRetryableJobError, parseJobErrors } from "./job-error.ts";
 
 const ofCache = 'failed to process bundle: failed reading resources for "apps/cache": ';
 const ofChart = `${ofCache}failed to resolve URL of repo=https://charts.example.com chart=keystore version=4.2.0: `;
 const index = "failed to read helm repo from https://charts.example.com/index.yaml";
 const invalid = "yaml: line 1: did not find expected ',' or ']'";
 
-test.each<[string, JobFault["cause"], string | undefined]>([
+test.each<[string, JobError["cause"], string | undefined]>([
   [`${ofChart}${index}, error code: 503`, "server", "apps/cache"],
   [`${ofChart}${index}, error code: 429`, "server", "apps/cache"],
   [`${ofChart}dial tcp 192.0.2.1:443: connect: connection refused`, "server", "apps/cache"],
@@ -31,15 +31,15 @@ test.each<[string, JobFault["cause"], string | undefined]>([
   ["no resource found at the following paths to deploy: [apps]", "unknown", undefined],
   ["", "unknown", undefined],
 ])("%s: %s in %s", (message, cause, folder) => {
-  expect(readJobError(message)).toEqual([{ cause, folder }]);
-  expect(mayPass(message)).toBe(cause !== "fleetYaml" && cause !== "unknown");
+  expect(parseJobErrors(message)).toEqual([{ cause, folder }]);
+  expect(isRetryableJobError(message)).toBe(cause !== "fleetYaml" && cause !== "unknown");
 });
 
 test("each of the errors that Fleet 0.17 joins has its own folder, and one that stays keeps all from passing", () => {
   const message = `apps/cache: ${ofChart}${index}, error code: 503\napps/cart: failed to process bundle: fleet.yaml: ${invalid}`;
-  expect(readJobError(message)).toEqual([
+  expect(parseJobErrors(message)).toEqual([
     { cause: "server", folder: "apps/cache" },
     { cause: "fleetYaml", folder: "apps/cart" },
   ]);
-  expect(mayPass(message)).toBe(false);
+  expect(isRetryableJobError(message)).toBe(false);
 });

@@ -1,7 +1,7 @@
-import { joinedErrors } from "./joined-errors.ts";
+import { splitJoinedErrors } from "./joined-errors.ts";
 
 /** One thing that has made Fleet's Job fail. Up to Fleet 0.16 a Job shows only one. */
-export interface JobFault {
+export interface JobError {
   /**
    * - clone: Fleet cannot get the commit.
    * - server: the API server or the server of a chart is plainly out of order.
@@ -15,27 +15,28 @@ export interface JobFault {
 }
 
 /** The errors of Fleet's cloner, and of a poll for a revision or branch that does not exist. */
-const ofClone = /failed to (?:clone (?:main )?repo|reset clone dir|resolve revision)|commit not found for (?:revision|branch)/;
+const cloneError = /failed to (?:clone (?:main )?repo|reset clone dir|resolve revision)|commit not found for (?:revision|branch)/;
 
 // Servers fail in too many ways to list. So a failed fetch is known by the step that Fleet names before the cause.
 
 /** Fleet also "retrieves" a chart whose folder is missing from the repository. Only an address has a host or a scheme. */
-const ofChart = /failed to (?:add directory for chart|resolve URL of)|downloading OCI chart|retrieving file from \\?"[-\w@]+[.:]/;
+const chartFetchError =
+  /failed to (?:add directory for chart|resolve URL of)|downloading OCI chart|retrieving file from \\?"[-\w@]+[.:]/;
 /** Fleet keeps a fetched chart below `.chart`. Its dependencies are named by no Chart.yaml of the repository. */
-const ofFetchedChart = /loading directory \.chart\/.{1,1000}?updating helm dependencies/;
+const fetchedChartError = /loading directory \.chart\/.{1,1000}?updating helm dependencies/;
 /** This step first loads the chart's own files. Helm's errors about those, such as a broken values.yaml, are no failed fetch. */
-const ofDependency =
+const dependencyError =
   /updating helm dependencies: (?!cannot load|validation|chart file|directory|error (?:reading|unpacking|evaluating))/;
 
 /** Fleet names no step before an error of the API server. A Bundle that is too large or invalid is the fault of its files. */
-const ofApiServer = new RegExp(
+const apiServerError = new RegExp(
   [
     "etcdserver: (?!request is too large)|code = Unavailable|apiserver is shutting down|request did not complete within",
     "the server (?:is currently unable|was unable|has received too many)|an error on the server|failed calling webhook",
     String.raw`\b(?:Get|Put|Post|Patch|Delete) \\?"https://[^/"]+/apis?\b|the object has been modified`,
   ].join("|"),
 );
-const ofServer = new RegExp(
+const serverError = new RegExp(
   [
     String.raw`(?:status|code:?| :) (?:5\d\d|429)\b`,
     "connection re(?:fused|set)|i/o timeout|handshake timeout|context deadline exceeded|network is unreachable|no route to host",
@@ -46,12 +47,12 @@ const ofServer = new RegExp(
 
 /** The first pattern that matches gives the cause. */
 const causes = [
-  ["clone", ofClone],
-  ["server", ofServer],
-  ["chart", ofChart],
-  ["chart", ofFetchedChart],
-  ["dependency", ofDependency],
-  ["server", ofApiServer],
+  ["clone", cloneError],
+  ["server", serverError],
+  ["chart", chartFetchError],
+  ["chart", fetchedChartError],
+  ["dependency", dependencyError],
+  ["server", apiServerError],
   ["fleetYaml", /\bfleet\.ya?ml\b/],
 ] as const;
 
@@ -59,32 +60,33 @@ const causes = [
 const quotedFolder = /(?:reading resources for|existing fleet\.yaml in|walking path|for bundle in path) \\?"([^"\\]{1,500})\\?"/;
 
 /** Reads the whole error of a failed Job (fleet-facts §1.5). The result is never empty. */
-export function readJobError(message: string): readonly JobFault[] {
-  return (joinedErrors(message) ?? [{ place: "", error: message }]).map(({ place, error }) => {
+export function parseJobErrors(message: string): readonly JobError[] {
+  return (splitJoinedErrors(message) ?? [{ location: "", error: message }]).map(({ location, error }) => {
     const [cause = "unknown"] = causes.find(([, pattern]) => pattern.test(error)) ?? [];
     // Before any other error, Fleet names the Bundle that it could not write.
-    const written = error.startsWith("failed to process bundle: ") && place !== "" ? place : quotedFolder.exec(error)?.[1];
-    return { cause, folder: written?.replaceAll(/^(?:\.?\/)+|\/+$|^\.$/g, "") };
+    const rawFolder =
+      error.startsWith("failed to process bundle: ") && location !== "" ? location : quotedFolder.exec(error)?.[1];
+    return { cause, folder: rawFolder?.replaceAll(/^(?:\.?\/)+|\/+$|^\.$/g, "") };
   });
 }
 
 export function isCloneError(message: string): boolean {
-  return readJobError(message).some((it) => it.cause === "clone");
+  return parseJobErrors(message).some((it) => it.cause === "clone");
 }
 
 /** True if the same commit may succeed later. */
-export function mayPass(message: string): boolean {
-  return readJobError(message).every(({ cause }) => cause !== "fleetYaml" && cause !== "unknown");
+export function isRetryableJobError(message: string): boolean {
+  return parseJobErrors(message).every(({ cause }) => cause !== "fleetYaml" && cause !== "unknown");
 }
 
 /** True if Fleet has found no error in the Job's output. It overlooks each error that contains a `}` (fleet-facts §1.5). */
-export function isOnlyInLog(message: string): boolean {
+export function isErrorOnlyInJobLog(message: string): boolean {
   return message === "Unknown error";
 }
 
-const hostOfAddress = /(?::\/\/(?:[^\s/@]{1,200}@)?|\bgit@)([-\w.]{0,252}\w)/;
+const hostInUrl = /(?::\/\/(?:[^\s/@]{1,200}@)?|\bgit@)([-\w.]{0,252}\w)/;
 
 /** The host that the Job could not use; "" if the error has no address. undefined if the Job has failed for something else. */
-export function serverIn(message: string): string | undefined {
-  return mayPass(message) ? (hostOfAddress.exec(message)?.[1]?.toLowerCase() ?? "") : undefined;
+export function findFailedServer(message: string): string | undefined {
+  return isRetryableJobError(message) ? (hostInUrl.exec(message)?.[1]?.toLowerCase() ?? "") : undefined;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readResourceError, safeText } from "./read-error.ts";
+import { readResourceError, sanitizeError } from "./read-error.ts";
 
 const read = (detail: string, mayQuoteSecret: boolean) =>
   readResourceError({ kind: "Deployment", about: "Deployment shop/web", details: [detail] }, { mayQuoteSecret, object: [] });
@@ -23,7 +23,7 @@ test.each([
   "Pod is in the Pending phase",
 ])("a Secret changes nothing about Fleet's words for what is not ready, live or from a recording: %s", (detail) => {
   expect(read(detail, true)).toBe(read(detail, false));
-  expect(read(safeText(detail, true), true)).toBe(read(detail, false));
+  expect(read(sanitizeError(detail, true), true)).toBe(read(detail, false));
 });
 
 test.each(["Pending termination: 1", "Pending termination: [withheld]"])("%s is about the new Pods", (detail) => {
@@ -31,5 +31,5 @@ test.each(["Pending termination: 1", "Pending termination: [withheld]"])("%s is 
 });
 
 test("a number does not pass for a count behind an unknown word", () => {
-  expect(safeText("frobnicating zq7 replicas: 4711", true)).not.toContain("4711");
+  expect(sanitizeError("frobnicating zq7 replicas: 4711", true)).not.toContain("4711");
 });

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { dumpingErrors, quotingErrors } from "../../../../test/support/samples/fleet-errors.ts";
-import { readError, safeText, splitHint } from "./read-error.ts";
+import { readError, sanitizeError, splitKubectlHint } from "./read-error.ts";
 
 /** Each has the marker at both ends, so that any half of it is found. */
 const values = ["", " 4 ", '": ', "'", "`", "\\", "}", "]", "}]: ", "\n", ", ", "; must be ", ": field is immutable, "].map(
@@ -12,25 +12,25 @@ describe.each(Object.entries({ ...quotingErrors, ...dumpingErrors }))(
   "%s, where a Secret feeds the bundle",
   (_, { text, stays }) => {
     test("loses the value", () => {
-      for (const value of values) expect(safeText(text(value), true), text(value)).not.toContain("zq7");
+      for (const value of values) expect(sanitizeError(text(value), true), text(value)).not.toContain("zq7");
     });
 
     test.each(["tulip7Orbit", "maple 4 Comet", "hunter2"])("keeps the resource, the field and the cause beside %s", (value) => {
-      const read = safeText(text(value), true);
+      const read = sanitizeError(text(value), true);
       for (const part of stays) expect(read).toContain(part);
       expect(read).toContain("[withheld]");
       for (const part of value.split(" ").filter((it) => it.length > 1)) expect(read).not.toContain(part);
     });
 
     test("stays the same if it is read again", () => {
-      for (const read of values.map((it) => safeText(text(it), true))) expect(safeText(read, true)).toBe(read);
+      for (const read of values.map((it) => sanitizeError(text(it), true))) expect(sanitizeError(read, true)).toBe(read);
     });
   },
 );
 
 test("a value of known words is withheld wherever a form says that it is a value", () => {
   const forms = ["an invalid value", "a range without quotes", "a chart's schema", "YAML of another type"];
-  for (const form of forms) expect(safeText(quotingErrors[form]?.text("default secret"), true)).not.toContain("default");
+  for (const form of forms) expect(sanitizeError(quotingErrors[form]?.text("default secret"), true)).not.toContain("default");
 });
 
 describe.each([
@@ -46,20 +46,20 @@ describe.each([
     "the pin must be greater than 4711",
     'unknown field "zq7"',
   ])("a value does not pass for a name, a field or a limit: %s", (words) => {
-    const read = safeText(`${start}: ${words}`, true);
+    const read = sanitizeError(`${start}: ${words}`, true);
     expect(read).toContain(start);
     expect(read).not.toMatch(/zq7|4711/);
   });
 
   test("a field's whole path stays", () => {
-    expect(safeText(`${start}: spec.size: Invalid value: "zq7": must be set`, true)).toBe(
+    expect(sanitizeError(`${start}: spec.size: Invalid value: "zq7": must be set`, true)).toBe(
       `${start}: spec.size: Invalid value: "[withheld]": must be set`,
     );
   });
 });
 
 test("a number that is the key of a list's entry is withheld", () => {
-  expect(safeText('.spec.ports[port=4711,protocol="TCP"].name: expected string', true)).toBe(
+  expect(sanitizeError('.spec.ports[port=4711,protocol="TCP"].name: expected string', true)).toBe(
     '.spec.ports[port=[withheld],protocol="TCP"].name: expected string',
   );
 });
@@ -69,9 +69,9 @@ test("no random value passes in any form, and a second reading changes nothing",
   const middle = fc.string({ unit: fc.constantFrom(..."\"'`\\{}[]():,;. \n-/=1a".split(""), "must ", "value") });
   fc.assert(
     fc.property(forms, middle, ({ text }, between) => {
-      const read = safeText(text(`zq7${between}zq7`), true);
+      const read = sanitizeError(text(`zq7${between}zq7`), true);
       expect(read).not.toContain("zq7");
-      expect(safeText(read, true)).toBe(read);
+      expect(sanitizeError(read, true)).toBe(read);
     }),
     { seed: 48, numRuns: 3_000 },
   );
@@ -95,17 +95,17 @@ test.each([
   "deployment.apps shop/web [progressing] Deployment does not have minimum availability., Available: 0/1",
   'ReplicaSet "web-ddd8c889b" has timed out progressing.',
 ])("an error without a value passes whole: %s", (error) => {
-  expect(safeText(error, true)).toBe(error);
+  expect(sanitizeError(error, true)).toBe(error);
 });
 
 describe("where no Secret is involved", () => {
   test.each(Object.entries(quotingErrors))("%s stays as it is", (_, { text }) => {
-    expect(safeText(text("not valid!"), false)).toBe(text("not valid!"));
+    expect(sanitizeError(text("not valid!"), false)).toBe(text("not valid!"));
   });
 
   test.each(Object.entries(dumpingErrors))("%s is dropped, and its cause stays", (_, { text, stays }) => {
     for (const value of values.filter((it) => !it.includes("\n"))) {
-      const read = safeText(text(value), false);
+      const read = sanitizeError(text(value), false);
       expect(read).not.toContain("zq7");
       for (const part of stays) expect(read).toContain(part);
     }
@@ -118,7 +118,7 @@ describe("where no Secret is involved", () => {
     'secrets "db" is forbidden: zq7 is too weak',
     'admission webhook "a.example.com" denied the request: resource Secret/shop/db was blocked: zq7',
   ])("a resource of kind Secret is still guarded: %s", (error) => {
-    expect(safeText(error, false)).toMatch(/^(?!.*zq7).*\[withheld\]/);
+    expect(sanitizeError(error, false)).toMatch(/^(?!.*zq7).*\[withheld\]/);
   });
 
   test.each([
@@ -143,7 +143,7 @@ describe("where no Secret is involved", () => {
     ["key -----BEGIN PRIVATE KEY-----\nabc\n-----END PRIVATE KEY----- is bad", "key *** is bad"],
     ["post https://hooks.slack.com/services/T0/B0/abc failed", "post https://hooks.slack.com/*** failed"],
   ])("a token or a dump is dropped: %s", (error, read) => {
-    expect(safeText(error, false)).toBe(read);
+    expect(sanitizeError(error, false)).toBe(read);
   });
 
   test.each([
@@ -154,20 +154,20 @@ describe("where no Secret is involved", () => {
     'failed to look up clientSecretName, error: Secret "git-auth" not found',
     "execution error at (web/templates/secret.yaml:3:4): the Secret needs a user",
   ])("what only looks like a token or a dump stays: %s", (error) => {
-    expect(safeText(error, false)).toBe(error);
+    expect(sanitizeError(error, false)).toBe(error);
   });
 });
 
 test("a summary keeps its first count, because it does not show what feeds the bundles that it quotes", () => {
-  expect(safeText("ErrApplied(2) [Cluster fleet-default/c1: zq7]; NotReady(1) [Cluster fleet-default/c2]", false)).toBe(
+  expect(sanitizeError("ErrApplied(2) [Cluster fleet-default/c1: zq7]; NotReady(1) [Cluster fleet-default/c2]", false)).toBe(
     "ErrApplied(2)",
   );
-  expect(safeText("ErrApplied(2)", true)).toBe("ErrApplied(2)");
+  expect(sanitizeError("ErrApplied(2)", true)).toBe("ErrApplied(2)");
 });
 
 test("the command follows only if a part is withheld", () => {
   const source = { mayQuoteSecret: true, object: ["bundle", { "-n": "shop" }, "web"] };
-  expect(splitHint(readError("range can't iterate over zq7", source))).toEqual([
+  expect(splitKubectlHint(readError("range can't iterate over zq7", source))).toEqual([
     "range can't iterate over [withheld]",
     "\nWithheld, as it may come from a Secret. See: kubectl get bundle -n shop web -o yaml",
   ]);
@@ -194,6 +194,6 @@ test("a megabyte of hostile text is read in linear time, and cut", () => {
   const began = process.cpuUsage();
   for (const part of parts)
     for (const hasSecretValues of [true, false])
-      expect(safeText(part.repeat(1_000_000 / part.length), hasSecretValues).length).toBeLessThanOrEqual(2_000);
+      expect(sanitizeError(part.repeat(1_000_000 / part.length), hasSecretValues).length).toBeLessThanOrEqual(2_000);
   expect(process.cpuUsage(began).user).toBeLessThan(10_000_000);
 });

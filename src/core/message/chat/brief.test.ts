@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { briefOf } from "./brief.ts";
-import { type SampleChanges, sampleMessage } from "../sample-message.ts";
+import { buildBrief } from "./brief.ts";
+import { type SampleOverrides, createSampleMessage } from "../sample-message.ts";
 
 const failure = { kind: "cluster", message: "no", clusters: [] } as const;
 
@@ -24,20 +24,20 @@ test.each([
   ["GitRepoDegraded", {}, "❌ web 2.4.1 is degraded in prod"],
   ["GitRepoRolledBack", {}, "↩️ shop was rolled back in prod to 1d0c3e2"],
   ["GitRepoReadable", {}, "▶️ Fleet can read acme/shop again"],
-] as const)("%s with %j: %s", (event, changes: SampleChanges, headline) => {
-  expect(briefOf(sampleMessage(event, { target: "prod", ...changes })).headline).toBe(headline);
+] as const)("%s with %j: %s", (event, changes: SampleOverrides, headline) => {
+  expect(buildBrief(createSampleMessage(event, { target: "prod", ...changes })).headline).toBe(headline);
 });
 
 test("a push links to its commit, and many pull requests to their comparison", () => {
-  const sample = sampleMessage("GitRepoReady");
+  const sample = createSampleMessage("GitRepoReady");
   const linksOf = (length: number) =>
-    briefOf({ ...sample, pullRequests: Array.from({ length }, () => sample.pullRequests[0]!) }).links;
+    buildBrief({ ...sample, pullRequests: Array.from({ length }, () => sample.pullRequests[0]!) }).links;
   expect(linksOf(0)).toMatchObject([{ url: `https://github.com/acme/shop/commit/${sample.commit}`, byline: "by Ada Lovelace" }]);
   expect(linksOf(100).slice(3)).toMatchObject([{ title: "and 97 more", url: expect.stringContaining("/compare/") as string }]);
-  expect(briefOf(sample).apps).toEqual([{ name: "web", before: "2.4.0", after: "2.4.1" }]);
+  expect(buildBrief(sample).apps).toEqual([{ name: "web", before: "2.4.0", after: "2.4.1" }]);
 });
 
 test("an app is not said to be on the clusters of its neighbours", () => {
   const apps = { commit: "", listed: [{ name: "web" }], counts: { ready: 2, total: 2 } };
-  expect(briefOf(sampleMessage("GitRepoReady", { apps })).headline).toBe("✅ web is deployed to 2 clusters (shop)");
+  expect(buildBrief(createSampleMessage("GitRepoReady", { apps })).headline).toBe("✅ web is deployed to 2 clusters (shop)");
 });

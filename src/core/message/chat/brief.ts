@@ -1,44 +1,57 @@
-import { valuesRemark } from "../../fleet/values-remark.ts";
+import { formatValuesNote } from "../../fleet/values-note.ts";
 import type { PullRequest } from "../../git/relation.ts";
 import { limits } from "../../limits.ts";
 import type { Brief } from "../../event-schema/brief-data.ts";
-import { linkTarget } from "../../text/escape-markdown.ts";
-import { oneLine } from "../../text/one-line.ts";
-import type { AppNews } from "../app-news.ts";
-import { type AppsInStage, appText, enumerated, placeNames, stageVersionsText, versionText } from "../sentences/app-words.ts";
-import { commitUrls } from "../links/commit-urls.ts";
+import { toMarkdownUrl } from "../../text/escape-markdown.ts";
+import { toOneLine } from "../../text/one-line.ts";
+import type { AppUpdate } from "../app-update.ts";
+import {
+  type AppsInStage,
+  formatAppWithVersion,
+  joinWithAnd,
+  listLocationNames,
+  formatStageVersions,
+  formatAppVersion,
+} from "../sentences/app-text.ts";
+import { buildCommitUrls } from "../links/commit-urls.ts";
 import { fitBrief } from "./fit-brief.ts";
 import type { Message } from "../message.ts";
-import { shortSha } from "../sentences/names.ts";
-import { ownPullRequests } from "../pull-request-view.ts";
-import { summary, trialMark } from "../sentences/summary.ts";
-import { type AppVerdict, appsOf, causeBelow, statementOf, verdictIn } from "../sentences/verdict.ts";
+import { shortenSha } from "../sentences/names.ts";
+import { listOwnPullRequests } from "../pull-request-view.ts";
+import { formatMessageSummary, getTestPrefix } from "../sentences/summary.ts";
+import {
+  type AppVerdict,
+  getMessageApps,
+  formatCauseLine,
+  formatMessageStatement,
+  getMessageVerdict,
+} from "../sentences/message-verdict.ts";
 import { workloadLinkTitle } from "../links/workload-link.ts";
-import { retryAdvice } from "../sentences/failure-sentence.ts";
-import { appLink } from "../links/board-link.ts";
-import { verdictWords } from "../sentences/verdict-words.ts";
-import { fleetNewsIn } from "../sentences/fleet-news.ts";
+import { getRetryAdvice } from "../sentences/failure-sentence.ts";
+import { buildAppLink } from "../links/board-link.ts";
+import { verdictTexts } from "../sentences/verdict-labels.ts";
+import { describeFleetEvent } from "../sentences/fleet-event-text.ts";
 
 /** Builds `brief`, from which chat templates take their text: a headline, a cause, the apps and the links. */
-export function briefOf(message: Message): Brief {
+export function buildBrief(message: Message): Brief {
   const { gitRepo } = message;
-  const named = appsOf(message);
-  const verdict = verdictIn(message);
-  const wholeCause = verdict === undefined ? "" : causeBelow(message, { ...verdict, ...named });
-  const workload = linkOf({ title: workloadLinkTitle, url: message.rollout.workloadUrl ?? "" });
-  const isTrouble = message.rollout.failure !== null || message.event === "AppWarning";
-  const board = linkOf({ title: "View on the board", url: isTrouble ? appLink(message) : "" });
+  const named = getMessageApps(message);
+  const verdict = getMessageVerdict(message);
+  const fullCause = verdict === undefined ? "" : formatCauseLine(message, { ...verdict, ...named });
+  const workload = buildLink({ title: workloadLinkTitle, url: message.rollout.workloadUrl ?? "" });
+  const isProblem = message.rollout.failure !== null || message.event === "AppWarning";
+  const board = buildLink({ title: "View on the board", url: isProblem ? buildAppLink(message) : "" });
   // The board's link is fitted first, because its page has all the others. It is shown last.
   const wanted = [
     ...(board.url === "" ? [] : [board]),
-    ...(verdict === undefined ? [] : changesOf(message)),
-    ...(wholeCause === "" || workload.url === "" ? [] : [workload]),
+    ...(verdict === undefined ? [] : listChangeLinks(message)),
+    ...(fullCause === "" || workload.url === "" ? [] : [workload]),
   ];
   // For a failure without another link. The title names no change, because the commit need not be the cause.
-  const commit = linkOf({ title: `Current commit of ${gitRepo.name}`, url: commitUrls(message).commitUrl });
+  const commit = buildLink({ title: `Current commit of ${gitRepo.name}`, url: buildCommitUrls(message).commitUrl });
   const { headline, cause, names, links } = fitBrief({
-    headline: [message.installation, firstLineOf(message, verdict && { ...verdict, ...named })].filter(Boolean).join(": "),
-    ...linesBelow(message, wholeCause),
+    headline: [message.installation, formatHeadline(message, verdict && { ...verdict, ...named })].filter(Boolean).join(": "),
+    ...buildDetailLines(message, fullCause),
     links: message.rollout.failure !== null && wanted.every((it) => it.url === "") ? [...wanted, commit] : wanted,
   });
   const changes = links.filter((it) => it !== workload && it !== board && it !== commit);
@@ -51,31 +64,38 @@ export function briefOf(message: Message): Brief {
     apps: (gitRepo.name === "" ? [] : named.apps).map(({ before = "", ...app }) => ({
       name: app.name,
       before,
-      after: app.byStage ? stageVersionsText(app.byStage) : versionText(app) + valuesRemark(app),
+      after: app.byStage ? formatStageVersions(app.byStage) : formatAppVersion(app) + formatValuesNote(app),
     })),
-    stage: named.stage || enumerated(named.on?.stages ?? []),
+    stage: named.stage || joinWithAnd(named.on?.stages ?? []),
   };
 }
 
-function firstLineOf(message: Message, said: (AppVerdict & AppsInStage) | undefined): string {
-  const news = fleetNewsIn(message);
-  if (news !== undefined) return `${trialMark(message)}${news.icon} ${news.statement}`;
-  if (said === undefined) return summary(message);
-  const statement = `${statementOf(message, said)}${commitAfter(message, said)}${said.rest ?? ""}`;
-  return `${trialMark(message)}${verdictWords[said.kind].icon} ${statement}`;
+function formatHeadline(message: Message, verdict: (AppVerdict & AppsInStage) | undefined): string {
+  const update = describeFleetEvent(message);
+  if (update !== undefined) return `${getTestPrefix(message)}${update.icon} ${update.statement}`;
+  if (verdict === undefined) return formatMessageSummary(message);
+  const statement = `${formatMessageStatement(message, verdict)}${formatCommitSuffix(message, verdict)}${verdict.rest ?? ""}`;
+  return `${getTestPrefix(message)}${verdictTexts[verdict.kind].icon} ${statement}`;
 }
 
 /** The cause, and the names that the first line does not have. */
-function linesBelow(message: Message, ofVerdict: string): { cause: string; names: readonly string[]; nameCount: number } {
-  const news = fleetNewsIn(message);
-  if (news === undefined)
-    return { cause: withAdvice(ofVerdict, message), names: namesOf(message), nameCount: message.appNews?.count ?? 0 };
-  const { cause = "", concerned: { names = [], count = 0 } = {} } = news;
+function buildDetailLines(
+  message: Message,
+  verdictCause: string,
+): { cause: string; names: readonly string[]; nameCount: number } {
+  const update = describeFleetEvent(message);
+  if (update === undefined)
+    return {
+      cause: appendRetryAdvice(verdictCause, message),
+      names: listOverflowAppNames(message),
+      nameCount: message.appUpdate?.count ?? 0,
+    };
+  const { cause = "", affected: { names = [], count = 0 } = {} } = update;
   return { cause, names, nameCount: count };
 }
 
-function withAdvice(cause: string, { rollout: { failure } }: Message): string {
-  const advice = failure?.kind === "job" && cause !== "" ? retryAdvice(failure.message) : "";
+function appendRetryAdvice(cause: string, { rollout: { failure } }: Message): string {
+  const advice = failure?.kind === "job" && cause !== "" ? getRetryAdvice(failure.message) : "";
   return advice === "" ? cause : `${cause}. ${advice}`;
 }
 
@@ -83,43 +103,44 @@ function withAdvice(cause: string, { rollout: { failure } }: Message): string {
  * ` (4f2a91c)` after a headline that has neither a version nor a link, because only the commit then tells two messages apart. An
  * app event never gets it, because Fleet's commit may have nothing to do with the app.
  */
-function commitAfter(message: Message, { apps }: AppsInStage): string {
-  const isBare = apps.every((it) => (it.version ?? it.byStage) === undefined) && changesOf(message).every((it) => it.url === "");
-  return isBare && message.appNews === undefined ? ` (${shortSha(message.commit)})` : "";
+function formatCommitSuffix(message: Message, { apps }: AppsInStage): string {
+  const hasNoVersionOrLink =
+    apps.every((it) => (it.version ?? it.byStage) === undefined) && listChangeLinks(message).every((it) => it.url === "");
+  return hasNoVersionOrLink && message.appUpdate === undefined ? ` (${shortenSha(message.commit)})` : "";
 }
 
 /** The names of the message's apps if the headline cannot name them all; else empty. */
-function namesOf({ appNews, apps, joined }: Message): readonly string[] {
-  if (joined !== undefined && (apps?.more !== undefined || joined.isOutage || appNews?.server))
-    return joined.apps.map(({ name, on }) => appText({ name, stage: on && enumerated(placeNames(on)) }));
-  if (appNews === undefined || apps?.more === undefined || appNews.count === 1) return [];
-  return appNews.listed.map((it) => it.name);
+function listOverflowAppNames({ appUpdate, apps, joined }: Message): readonly string[] {
+  if (joined !== undefined && (apps?.more !== undefined || joined.isOutage || appUpdate?.server))
+    return joined.apps.map(({ name, on }) => formatAppWithVersion({ name, stage: on && joinWithAnd(listLocationNames(on)) }));
+  if (appUpdate === undefined || apps?.more === undefined || appUpdate.count === 1) return [];
+  return appUpdate.listed.map((it) => it.name);
 }
 
 /** The pull requests and pushes that changed the message's apps. */
-function changesOf(message: Message): Brief["links"] {
-  const { commitUrl, compareUrl } = commitUrls(message);
-  const pushes = pushesOf(message).map(({ commit, firstLine, author }) => ({
-    title: firstLine || shortSha(commit),
-    url: commitUrls({ ...message, commit }).commitUrl,
+function listChangeLinks(message: Message): Brief["links"] {
+  const { commitUrl, compareUrl } = buildCommitUrls(message);
+  const pushes = listLinkedPushes(message).map(({ commit, firstLine, author }) => ({
+    title: firstLine || shortenSha(commit),
+    url: buildCommitUrls({ ...message, commit }).commitUrl,
     author,
   }));
-  const all = [...ownPullRequests(message).map((it) => ({ ...it, title: it.title || `#${it.number}` })), ...pushes];
+  const all = [...listOwnPullRequests(message).map((it) => ({ ...it, title: it.title || `#${it.number}` })), ...pushes];
   const listed = all.slice(0, limits.namesInDescriptionMax);
   const more = all.length - listed.length;
-  return [...listed, ...(more > 0 ? [{ title: `and ${more} more`, url: compareUrl || commitUrl }] : [])].map(linkOf);
+  return [...listed, ...(more > 0 ? [{ title: `and ${more} more`, url: compareUrl || commitUrl }] : [])].map(buildLink);
 }
 
 /** The commits to link beside the pull requests. A message about a rollout links its commit only if it links no pull request. */
-function pushesOf(message: Message): AppNews["pushes"] {
-  const { appNews, apps, commit, commitText: { firstLine = "", author = "" } = {} } = message;
-  if (appNews !== undefined) return appNews.pushes;
-  const isOwn = ownPullRequests(message).length === 0 && apps?.landings?.includes(0) !== false;
-  return isOwn && (firstLine !== "" || commitUrls(message).commitUrl !== "") ? [{ commit, firstLine, author }] : [];
+function listLinkedPushes(message: Message): AppUpdate["pushes"] {
+  const { appUpdate, apps, commit, commitText: { firstLine = "", author = "" } = {} } = message;
+  if (appUpdate !== undefined) return appUpdate.pushes;
+  const isOwn = listOwnPullRequests(message).length === 0 && apps?.landings?.includes(0) !== false;
+  return isOwn && (firstLine !== "" || buildCommitUrls(message).commitUrl !== "") ? [{ commit, firstLine, author }] : [];
 }
 
 /** Makes a safe link. The URL comes from the git host, so the characters that would end a link are encoded. */
-function linkOf({
+function buildLink({
   title,
   url,
   author,
@@ -127,8 +148,8 @@ function linkOf({
 }: Pick<PullRequest, "title" | "url" | "author" | "mergedBy">): Brief["links"][number] {
   const parsed = URL.parse(url);
   return {
-    title: oneLine(title) || "(no title)",
-    url: parsed !== null && /^https?:$/.test(parsed.protocol) ? linkTarget(parsed) : "",
-    byline: oneLine([author && `by ${author}`, mergedBy && `merged by ${mergedBy}`].filter(Boolean).join(", ")),
+    title: toOneLine(title) || "(no title)",
+    url: parsed !== null && /^https?:$/.test(parsed.protocol) ? toMarkdownUrl(parsed) : "",
+    byline: toOneLine([author && `by ${author}`, mergedBy && `merged by ${mergedBy}`].filter(Boolean).join(", ")),
   };
 }

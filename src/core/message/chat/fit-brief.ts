@@ -1,7 +1,7 @@
 import type { Brief } from "../../event-schema/brief-data.ts";
-import { cut } from "../../text/cut.ts";
+import { truncate } from "../../text/truncate.ts";
 import { escapeMarkdown } from "../../text/escape-markdown.ts";
-import { listNames } from "../sentences/names.ts";
+import { formatNameList } from "../sentences/names.ts";
 
 // A brief fits the strictest receiver, so no template needs to cut it. Lengths are counted after escaping for Markdown, because
 // no other receiver's escaping makes a text longer.
@@ -15,37 +15,37 @@ const causeMax = 600;
 /** A longer list of apps would hide the links below it. */
 const namesMax = 900;
 /** The characters that a template may put around one link. */
-const linkMarkup = 16;
+const linkMarkupLength = 16;
 
-interface Parts extends Pick<Brief, "headline" | "cause" | "links"> {
+interface BriefParts extends Pick<Brief, "headline" | "cause" | "links"> {
   /** The apps to list below the cause. `nameCount` also counts the apps that are not in this list. */
   readonly names: readonly string[];
   readonly nameCount: number;
 }
 
 /** Shortens the parts of a message until they fit. The list of apps is shortened first, and then links are dropped. */
-export function fitBrief(parts: Parts): Pick<Brief, "headline" | "cause" | "links" | "names"> {
+export function fitBrief(parts: BriefParts): Pick<Brief, "headline" | "cause" | "links" | "names"> {
   const [headline, cause] = [cutEscaped(parts.headline, headlineMax), cutEscaped(parts.cause, causeMax)];
-  let room = briefMax - escapedLength(headline) - escapedLength(cause);
+  let available = briefMax - escapedLength(headline) - escapedLength(cause);
   const links: Brief["links"] = [];
   for (const link of parts.links) {
-    const length = escapedLength(link.title) + escapedLength(link.byline) + link.url.length + linkMarkup;
-    if (length > room) continue;
+    const length = escapedLength(link.title) + escapedLength(link.byline) + link.url.length + linkMarkupLength;
+    if (length > available) continue;
     links.push(link);
-    room -= length;
+    available -= length;
   }
-  return { headline, cause, links, names: namesWithin(parts, room) };
+  return { headline, cause, links, names: fitNames(parts, available) };
 }
 
-function namesWithin({ names, nameCount }: Parts, room: number): string {
-  let left = Math.min(namesMax, room - ` and ${nameCount} more`.length);
-  const fitting = names.filter((it) => (left -= escapedLength(it) + ", ".length) >= 0);
-  return listNames(fitting, nameCount, fitting.length);
+function fitNames({ names, nameCount }: BriefParts, available: number): string {
+  let remaining = Math.min(namesMax, available - ` and ${nameCount} more`.length);
+  const fitting = names.filter((it) => (remaining -= escapedLength(it) + ", ".length) >= 0);
+  return formatNameList(fitting, nameCount, fitting.length);
 }
 
 function cutEscaped(text: string, max: number): string {
   let kept = text;
-  for (let length = Math.min(max, text.length); escapedLength(kept) > max; length -= 1) kept = cut(text, length);
+  for (let length = Math.min(max, text.length); escapedLength(kept) > max; length -= 1) kept = truncate(text, length);
   return kept;
 }
 

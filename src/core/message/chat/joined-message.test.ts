@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import type { NamedPlaces } from "../../verdict/bundles/named-apps.ts";
-import { composeNews } from "../compose-news.ts";
+import type { NamedLocation } from "../../verdict/bundles/named-apps.ts";
+import { composeEventMessage } from "../compose-event.ts";
 import type { Message } from "../message.ts";
-import { summary } from "../sentences/summary.ts";
-import { briefOf } from "./brief.ts";
-import { joinedMessage } from "./joined-message.ts";
+import { formatMessageSummary } from "../sentences/summary.ts";
+import { buildBrief } from "./brief.ts";
+import { joinMessages } from "./joined-message.ts";
 
 const commit = "a".repeat(40);
 
-function inStage(stage: string, cluster?: string): NamedPlaces {
+function inStage(stage: string, cluster?: string): NamedLocation {
   return {
     stages: [stage],
     count: 0,
@@ -17,7 +17,7 @@ function inStage(stage: string, cluster?: string): NamedPlaces {
   };
 }
 
-function deployed(name: string, on: NamedPlaces, version = "1"): Message {
+function deployed(name: string, on: NamedLocation, version = "1"): Message {
   const gitRepo = {
     uid: name,
     namespace: "fleet-default",
@@ -28,14 +28,14 @@ function deployed(name: string, on: NamedPlaces, version = "1"): Message {
   };
   const key = { gitRepoUid: name, commit, generation: 1, forceSyncGeneration: 0 };
   return {
-    ...composeNews({ event: "AppDeployed", target: "", gitRepo, key, startedMs: 0, failure: "" }, 0),
+    ...composeEventMessage({ event: "AppDeployed", target: "", gitRepo, key, startedMs: 0, failure: "" }, 0),
     apps: { commit, listed: [{ name, bundle: name, version }], on },
-    appNews: { alertKey: "", listed: [{ name, bundle: name, namespace: "" }], count: 1, pushes: [] },
+    appUpdate: { alertKey: "", listed: [{ name, bundle: name, namespace: "" }], count: 1, pushes: [] },
   };
 }
 
 function textOf(...parts: readonly Message[]): string {
-  return briefOf(joinedMessage(parts)).text;
+  return buildBrief(joinMessages(parts)).text;
 }
 
 test("an app that the first line only counts is not said to run where the others do", () => {
@@ -60,7 +60,8 @@ test("an app is named once, with the version of each stage", () => {
 });
 
 test("a summary lists the apps that it has only counted, and fits a page", () => {
-  const summaryOf = (names: readonly string[]) => summary(joinedMessage(names.map((it) => deployed(it, inStage("prod")))));
+  const summaryOf = (names: readonly string[]) =>
+    formatMessageSummary(joinMessages(names.map((it) => deployed(it, inStage("prod")))));
   expect(summaryOf(["art", "law", "music", "sport"])).toMatch(/^fleet-default: .* · art, law, music, sport$/);
   expect(summaryOf(Array.from({ length: 500 }, (_, index) => `${index}`.padEnd(80, "x"))).length).toBeLessThan(900);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { sampleRow } from "../../../../test/support/samples/comment-row.ts";
-import { announcementBody } from "./announcement.ts";
+import { formatAnnouncement } from "./announcement.ts";
 
 const marker = "<!-- marker -->";
 const failed = sampleRow({
@@ -9,13 +9,13 @@ const failed = sampleRow({
   failed: 2,
   failedNames: ["c1", "c7"],
   failureMessage: "shop-web: spec.selector: field is immutable",
-  isAlarming: true,
+  needsAnnouncement: true,
 });
 
 test("it says who, where and why", () => {
   const rows = [sampleRow({ target: "staging" }), failed, { ...failed, target: "edge" }];
   const comment = { marker, rows, targets: ["staging", "production", "edge"], installation: "eu" };
-  expect(announcementBody(comment, { author: "ada" })).toMatchInlineSnapshot(`
+  expect(formatAnnouncement(comment, { author: "ada" })).toMatchInlineSnapshot(`
     "<!-- marker -->
     @ada (eu) ❌ shop failed in production and edge
     > shop-web: spec.selector: field is immutable
@@ -32,12 +32,12 @@ test.each([
   [{ author: "acme/everyone" }, "❌"],
   [{ author: "a @b" }, "❌"],
 ] as const)("the author %j is addressed as %s", (pullRequest, opening) => {
-  expect(announcementBody({ marker, rows: [failed] }, pullRequest)).toContain(`\n${opening} shop failed`);
+  expect(formatAnnouncement({ marker, rows: [failed] }, pullRequest)).toContain(`\n${opening} shop failed`);
 });
 
 test("Fleet's texts mention nobody, and a long error is cut", () => {
   const row = { ...failed, gitRepo: "a/@b", failedNames: ["@c"], failureMessage: `\`\`\`\n@d ${"x".repeat(2_000)}` };
-  const body = announcementBody({ marker, rows: [row] }, { author: "ada" });
+  const body = formatAnnouncement({ marker, rows: [row] }, { author: "ada" });
   expect(body.match(/@\w+/g)).toEqual(["@ada"]);
   expect(body.length).toBeLessThan(600);
 });

@@ -1,25 +1,29 @@
 import type { PullRequest } from "../../git/relation.ts";
-import { quoted } from "./comment-cause.ts";
-import { verdictLine } from "./comment-verdict.ts";
-import { type Comment, commentVerdict, inOrder } from "./comment.ts";
-import { nameText } from "./comment-words.ts";
-import { causeOf } from "./row-cause.ts";
+import { formatQuotedCause } from "./comment-cause.ts";
+import { formatVerdictLine } from "./comment-verdict.ts";
+import { type Comment, formatCommentVerdict, sortRowsByTarget } from "./comment.ts";
+import { formatMarkdownName } from "./comment-names.ts";
+import { describeRowCause } from "./row-cause.ts";
 
-type People = Pick<PullRequest, "author" | "isByApp" | "mergedBy">;
+type PullRequestPeople = Pick<PullRequest, "author" | "isByApp" | "mergedBy">;
 
 /**
  * The extra comment that tells an author of a failure, because a git host notifies nobody when a comment is edited. It has the
- * verdict on the rows with `isAlarming`, and one cause. It stays as it is until the failure ends, so it uses the past tense.
+ * verdict on the rows with `needsAnnouncement`, and one cause. It stays as it is until the failure ends, so it uses the past
+ * tense.
  */
-export function announcementBody({ marker, installation = "", rows, targets }: Comment, pullRequest: People): string {
-  const sorted = inOrder(rows, targets);
-  const alarming = sorted.filter((it) => it.isAlarming);
+export function formatAnnouncement(
+  { marker, installation = "", rows, targets }: Comment,
+  pullRequest: PullRequestPeople,
+): string {
+  const sorted = sortRowsByTarget(rows, targets);
+  const alarming = sorted.filter((it) => it.needsAnnouncement);
   if (alarming.length === 0) throw new RangeError("An announcement needs an alarming row");
-  const [cause] = alarming.flatMap((it) => causeOf(it) ?? []);
+  const [cause] = alarming.flatMap((it) => describeRowCause(it) ?? []);
   return [
     marker,
-    `${mention(pullRequest)}${installation === "" ? "" : `(${nameText(installation)}) `}${verdictLine(sorted, alarming)}`,
-    ...(cause === undefined ? [] : [quoted(cause)]),
+    `${formatMention(pullRequest)}${installation === "" ? "" : `(${formatMarkdownName(installation)}) `}${formatVerdictLine(sorted, alarming)}`,
+    ...(cause === undefined ? [] : [formatQuotedCause(cause)]),
     "",
     "<sub>Signalman's comment above shows the current state.</sub>",
   ].join("\n");
@@ -27,19 +31,22 @@ export function announcementBody({ marker, installation = "", rows, targets }: C
 
 const nowLabel = "**Now:** ";
 /** The hidden lines of an announcement, and then its mention or what an earlier update has put there. */
-const opening = /^((?:<!--.*\r?\n)+)(?:\*\*Now:\*\* .*\s+Earlier: |@\S+ )?/;
+const announcementPrefix = /^((?:<!--.*\r?\n)+)(?:\*\*Now:\*\* .*\s+Earlier: |@\S+ )?/;
 
 /** Puts the current verdict above an announcement's text. The mention is removed, so that no host can notify anybody again. */
 export function updateAnnouncement(body: string, comment: Pick<Comment, "rows" | "targets">): string {
-  return body.replace(opening, (_, hidden: string) => `${hidden}${nowLabel}${commentVerdict(comment)}\n\nEarlier: `);
+  return body.replace(
+    announcementPrefix,
+    (_, hidden: string) => `${hidden}${nowLabel}${formatCommentVerdict(comment)}\n\nEarlier: `,
+  );
 }
 
 export function isUpdatedAnnouncement(body: string): boolean {
-  return opening.exec(body)?.[0].includes(nowLabel) === true;
+  return announcementPrefix.exec(body)?.[0].includes(nowLabel) === true;
 }
 
 /** `@ada `, or "". A mention cannot be escaped, so the login from the git host is used only if all its characters are safe. */
-function mention({ author = "", isByApp, mergedBy }: People): string {
+function formatMention({ author = "", isByApp, mergedBy }: PullRequestPeople): string {
   const login = mergedBy ?? (isByApp === true ? "" : author);
   return /^\w[\w.-]{0,254}$/.test(login) ? `@${login} ` : "";
 }

@@ -1,10 +1,10 @@
-import { verdictsApart } from "../../app/health.ts";
-import { splitHint } from "../../fleet/errors/read-error.ts";
+import { listBundleVerdicts } from "../../app/health.ts";
+import { splitKubectlHint } from "../../fleet/errors/read-error.ts";
 import type { Reason, Rollout } from "../../verdict/rollout.ts";
 import { isPodCause } from "../../released/pod-cause.ts";
-import { type CommentRow, waitingDetail } from "./comment-row.ts";
-import { reportedRollout } from "../compose.ts";
-import { progress } from "../sentences/progress.ts";
+import { type CommentRow, toWaitingDetail } from "./comment-row.ts";
+import { toMessageRollout } from "../compose.ts";
+import { buildProgressSentence } from "../sentences/progress.ts";
 
 export interface BundleWait extends Pick<CommentRow, "detail" | "workloadUrl"> {
   readonly bundle: string;
@@ -14,14 +14,14 @@ export interface BundleWait extends Pick<CommentRow, "detail" | "workloadUrl"> {
  * What each deploying bundle waits for; undefined unless Pods show a cause. The text of the whole rollout has only one cause, so
  * an author could read the wrong image tag of another app there, and miss the fault of their own app.
  */
-export function bundleWaits(rollout: Rollout): readonly BundleWait[] | undefined {
+export function listBundleWaits(rollout: Rollout): readonly BundleWait[] | undefined {
   if (!hasPodCause(rollout.waitingFor)) return undefined;
-  return verdictsApart(rollout)
+  return listBundleVerdicts(rollout)
     .filter((it) => it.verdict.phase === "deploying")
     .sort((one, other) => Number(hasPodCause(other.verdict.waitingFor)) - Number(hasPodCause(one.verdict.waitingFor)))
     .map(({ bundle, verdict }) => ({
       bundle: bundle.facts.name,
-      detail: waitingDetail(progress(reportedRollout(verdict))),
+      detail: toWaitingDetail(buildProgressSentence(toMessageRollout(verdict))),
       workloadUrl: verdict.workloadUrl,
     }));
 }
@@ -32,5 +32,5 @@ export function bundleWaits(rollout: Rollout): readonly BundleWait[] | undefined
 export const overwrittenText = "A later change overwrote this one and is deploying";
 
 function hasPodCause(reasons: readonly Reason[]): boolean {
-  return reasons.some((it) => it.code === "NotReady" && isPodCause(splitHint(it.message)[0]));
+  return reasons.some((it) => it.code === "NotReady" && isPodCause(splitKubectlHint(it.message)[0]));
 }

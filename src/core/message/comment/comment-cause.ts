@@ -1,132 +1,141 @@
 import { limits } from "../../limits.ts";
-import { remedyAdvice, remedyPlace } from "../../verdict/failures/remedies.ts";
-import { escapeMarkdown, fencedBlock } from "../../text/escape-markdown.ts";
-import { clustersText, enumerated, movedOutText } from "../sentences/app-words.ts";
+import { remedyAdvice, formatRemedyIntro } from "../../verdict/failures/remedies.ts";
+import { escapeMarkdown, formatFencedBlock } from "../../text/escape-markdown.ts";
+import { formatClusterCount, joinWithAnd, describeMovedFolder } from "../sentences/app-text.ts";
 import type { CommentRow } from "./comment-row.ts";
-import { appsOfRow, gitRepoName, type RowNaming } from "./comment-words.ts";
-import { cutToCause } from "../errors/cut-to-cause.ts";
-import { errorBlock } from "../errors/error-text.ts";
-import { listNames } from "../sentences/names.ts";
-import { workloadLink } from "../links/workload-link.ts";
-import { retryAdvice } from "../sentences/failure-sentence.ts";
-import { type Sentence, causeIn } from "../sentences/sentence.ts";
-import { rowVerdict } from "./row-verdict.ts";
+import { getRowApps, getRowGitRepoName, type RowNamer } from "./comment-names.ts";
+import { truncateError } from "../errors/truncate-error.ts";
+import { formatErrorBlock } from "../errors/error-text.ts";
+import { formatNameList } from "../sentences/names.ts";
+import { formatWorkloadLink } from "../links/workload-link.ts";
+import { getRetryAdvice } from "../sentences/failure-sentence.ts";
+import { type Sentence, parseOptionalCause } from "../sentences/sentence.ts";
+import { getRowVerdict } from "./row-verdict.ts";
 import {
-  aboutApps,
-  belowText,
-  causeOf,
-  errorOf,
-  formText,
-  generalForms,
-  sharedSentence,
-  whyOf,
-  withSeenOn,
-  withoutCluster,
+  applyRowAppNames,
+  formatCauseForNote,
+  describeRowCause,
+  splitRowError,
+  formatCauseSentence,
+  listCauseForms,
+  findSharedSentence,
+  getRowCauseSentence,
+  setSeenOn,
+  stripSentenceSeenOn,
 } from "./row-cause.ts";
-import { type VerdictKind, verdictWords } from "../sentences/verdict-words.ts";
+import { type VerdictKind, verdictTexts } from "../sentences/verdict-labels.ts";
 import { causeMax } from "../sentences/cause-first.ts";
-import { alikeNote, type Rows, type SharedCause, sharedCauses } from "./shared-causes.ts";
+import { formatSameCauseNote, type NonEmptyRows, type SharedCause, groupRowsByCause } from "./shared-causes.ts";
 
 /** What a note needs to know of the text above it. */
-interface Above {
-  readonly nameOf: RowNaming;
+interface NoteContext {
+  readonly getRowName: RowNamer;
   /** The comment's first line. */
   readonly verdict: string;
 }
 
 /** The notes on why rows fail or wait, in Markdown. Rows with the same cause share a note. A note about all rows names no row. */
-export function causeNotes(rows: readonly CommentRow[], above: Above): string[] {
-  const troubled = rows.filter((it) => whyOf(it) !== undefined);
-  return sharedCauses(
-    troubled,
-    (it) => generalForms(it).map(formText).at(-1) ?? "",
+export function formatCauseNotes(rows: readonly CommentRow[], context: NoteContext): string[] {
+  const rowsWithCause = rows.filter((it) => getRowCauseSentence(it) !== undefined);
+  return groupRowsByCause(
+    rowsWithCause,
+    (it) => listCauseForms(it).map(formatCauseSentence).at(-1) ?? "",
     (it) => JSON.stringify([it.state, it.isDrift, it.failed > 0]),
-  ).map((it) => causeNote(it, above, rows.length));
+  ).map((it) => formatCauseNote(it, context, rows.length));
 }
 
 /**
  * One note: the cause, and a title unless the first line has said what happened where. Full error follows in a folded block,
  * if it says more than the cause.
  */
-function causeNote(shared: SharedCause, { nameOf, verdict }: Above, rowCount: number): string {
-  const rows: Rows = [...shared.shown, ...shared.alike];
+function formatCauseNote(shared: SharedCause, { getRowName, verdict }: NoteContext, rowCount: number): string {
+  const rows: NonEmptyRows = [...shared.shown, ...shared.similar];
   const [first] = rows;
-  const [sum, ofShown] = [sumOf(rows), sumOf(shared.shown)];
-  const hasAllClusters = first.failed > 0 && ofShown.failed === sum.failed;
-  const isTold = first.state !== "failed" || (hasAllClusters && ownFailures.has(rowVerdict(first).kind));
-  const where = rows.length < rowCount ? ` in ${enumerated(rows.map(nameOf))}` : "";
-  const title = where === "" && isTold ? "" : titleOf(sum, where);
-  const clusters = first.state === "failed" ? { names: ofShown.failedNames, count: ofShown.failed } : {};
-  const cause = belowText(
-    { ...sharedSentence(shared.shown), ...clusters },
+  const [sum, shownSum] = [sumFailedClusters(rows), sumFailedClusters(shared.shown)];
+  const hasAllClusters = first.failed > 0 && shownSum.failed === sum.failed;
+  const isInFirstLine = first.state !== "failed" || (hasAllClusters && ownFailureKinds.has(getRowVerdict(first).kind));
+  const where = rows.length < rowCount ? ` in ${joinWithAnd(rows.map(getRowName))}` : "";
+  const title = where === "" && isInFirstLine ? "" : formatNoteTitle(sum, where);
+  const clusters = first.state === "failed" ? { names: shownSum.failedNames, count: shownSum.failed } : {};
+  const cause = formatCauseForNote(
+    { ...findSharedSentence(shared.shown), ...clusters },
     { rows, above: `${verdict} ${escapeMarkdown(title)}` },
   );
-  const advice = first.state === "failed" && first.failed === 0 ? retryAdvice(first.failureMessage) : "";
-  const whole = wholeErrorOf(first);
+  const advice = first.state === "failed" && first.failed === 0 ? getRetryAdvice(first.failureMessage) : "";
+  const fullError = getFullError(first);
   return [
     ...(title === "" ? [] : [`**${escapeMarkdown(title)}**`]),
     ...(cause === "" ? [] : [`> ${escapeMarkdown(cause)}\n`]),
-    ...alikeNote(shared, nameOf),
-    ...workloadLink(first),
+    ...formatSameCauseNote(shared, getRowName),
+    ...formatWorkloadLink(first),
     ...(advice === "" ? [] : [`${advice}\n`]),
-    ...(whole === "" ? [] : [folded("Full error", fencedBlock(whole))]),
-    ...remedyNote(rows),
+    ...(fullError === "" ? [] : [formatDetailsBlock("Full error", formatFencedBlock(fullError))]),
+    ...formatRemedyNote(rows),
   ].join("\n");
 }
 
-const ownFailures: ReadonlySet<VerdictKind> = new Set<VerdictKind>(["failed", "edited"]);
+const ownFailureKinds: ReadonlySet<VerdictKind> = new Set<VerdictKind>(["failed", "edited"]);
 
 /** Fleet's whole message; "" if the cause says it all. */
-function wholeErrorOf(row: CommentRow): string {
-  const whole = row.state === "failed" ? errorBlock(row.failureMessage) : "";
-  const said = cutToCause(causeOf(row) ?? "", causeMax);
-  const isOfPods = whyOf(row)?.cause?.seenOn !== undefined;
-  return whole === said || whole === `${errorOf(row).bundle}: ${said}` || (isOfPods && whole.endsWith(said)) ? "" : whole;
+function getFullError(row: CommentRow): string {
+  const fullError = row.state === "failed" ? formatErrorBlock(row.failureMessage) : "";
+  const shownCause = truncateError(describeRowCause(row) ?? "", causeMax);
+  const isFromPods = getRowCauseSentence(row)?.cause?.seenOn !== undefined;
+  return fullError === shownCause ||
+    fullError === `${splitRowError(row).bundle}: ${shownCause}` ||
+    (isFromPods && fullError.endsWith(shownCause))
+    ? ""
+    : fullError;
 }
 
 /** Names the failed apps that the first line only counts. */
-export function failedAppsNotes(rows: readonly CommentRow[]): string[] {
-  const failed = rows.filter((it) => it.state === "failed" && it.by === undefined).map((it) => appsOfRow(it));
+export function formatFailedAppsNotes(rows: readonly CommentRow[]): string[] {
+  const failed = rows.filter((it) => it.state === "failed" && it.by === undefined).map((it) => getRowApps(it));
   const names = [...new Set(failed.flatMap((it) => it.apps.map((app) => app.name)))];
   const count = names.length + Math.max(0, ...failed.map((it) => it.more));
   return names.length <= limits.namesInDescriptionMax + 1
     ? []
-    : [`Failed: ${escapeMarkdown(listNames(names, count, names.length))}\n`];
+    : [`Failed: ${escapeMarkdown(formatNameList(names, count, names.length))}\n`];
 }
 
 /** The notes on apps that were uninstalled because their folder moved out of the GitRepo's `paths`. */
-export function moveNotes(rows: readonly CommentRow[]): string[] {
-  const texts = rows.flatMap((row) => row.moves?.map((it) => movedOutText(it, gitRepoName(row))) ?? []);
+export function formatMoveNotes(rows: readonly CommentRow[]): string[] {
+  const texts = rows.flatMap((row) => row.moves?.map((it) => describeMovedFolder(it, getRowGitRepoName(row))) ?? []);
   return [...new Set(texts)].map((it) => `> ${escapeMarkdown(it)}\n`);
 }
 
 /** The notes on what was wrong with a change that is no longer there, such as a change that failed and was reverted. */
-export function formerCauseNotes(rows: readonly CommentRow[], { nameOf, verdict }: Above): string[] {
-  const troubled = rows.filter((it) => it.formerCause);
-  return sharedCauses(troubled, (it) => formText(withoutCluster(formerSentence(it)))).map((it) => {
-    const cause = belowText(withSeenOn(formerSentence(it.shown[0]), it.shown.map(formerSentence)), { rows, above: verdict });
-    return ["**Previous error**", `> ${escapeMarkdown(cause)}\n`, ...alikeNote(it, nameOf)].join("\n");
-  });
+export function formatPreviousCauseNotes(rows: readonly CommentRow[], { getRowName, verdict }: NoteContext): string[] {
+  const rowsWithCause = rows.filter((it) => it.previousCause);
+  return groupRowsByCause(rowsWithCause, (it) => formatCauseSentence(stripSentenceSeenOn(buildPreviousSentence(it)))).map(
+    (it) => {
+      const cause = formatCauseForNote(setSeenOn(buildPreviousSentence(it.shown[0]), it.shown.map(buildPreviousSentence)), {
+        rows,
+        above: verdict,
+      });
+      return ["**Previous error**", `> ${escapeMarkdown(cause)}\n`, ...formatSameCauseNote(it, getRowName)].join("\n");
+    },
+  );
 }
 
-function formerSentence(row: CommentRow): Sentence {
-  return aboutApps({ opening: "", cause: causeIn(row.formerCause) }, row);
+function buildPreviousSentence(row: CommentRow): Sentence {
+  return applyRowAppNames({ prefix: "", cause: parseOptionalCause(row.previousCause) }, row);
 }
 
 /** `2 clusters failed in prod: c1, c7`, as plain text. */
-function titleOf({ state, failed, failedNames, isDrift, hasRun }: CommentRow, where: string): string {
-  if (state !== "failed") return `${hasRun === true ? "Deployed, then crashing" : verdictWords.waiting.label}${where}`;
+function formatNoteTitle({ state, failed, failedNames, isDrift, hasRun }: CommentRow, where: string): string {
+  if (state !== "failed") return `${hasRun === true ? "Deployed, then crashing" : verdictTexts.waiting.label}${where}`;
   if (failed === 0) return `Fleet could not apply this commit${where}`;
-  const what = isDrift === true ? verdictWords.edited.label : `${clustersText(failed)} failed`;
-  return [what + where, listNames(failedNames, failed)].filter(Boolean).join(": ");
+  const what = isDrift === true ? verdictTexts.edited.label : `${formatClusterCount(failed)} failed`;
+  return [what + where, formatNameList(failedNames, failed)].filter(Boolean).join(": ");
 }
 
 /** The cause as a Markdown quotation. Long lines wrap in a quotation, but not in a code block. */
-export function quoted(cause: string): string {
-  return `> ${escapeMarkdown(cutToCause(cause, causeMax))}`;
+export function formatQuotedCause(cause: string): string {
+  return `> ${escapeMarkdown(truncateError(cause, causeMax))}`;
 }
 
-export function folded(summary: string, content: string): string {
+export function formatDetailsBlock(summary: string, content: string): string {
   return `<details><summary>${summary}</summary>\n\n${content}\n\n</details>\n`;
 }
 
@@ -134,29 +143,31 @@ export function folded(summary: string, content: string): string {
  * One row with the failed clusters of all rows. The targets of a GitRepo have different clusters, so their counts are added. Two
  * GitRepos may share clusters, so only the greatest sum counts.
  */
-function sumOf(rows: Rows): CommentRow {
+function sumFailedClusters(rows: NonEmptyRows): CommentRow {
   const failedNames = [...new Set(rows.flatMap((it) => it.failedNames))];
-  const ofGitRepos = [...Map.groupBy(rows, (it) => it.gitRepo).values()];
-  const counts = ofGitRepos.map((same) => same.reduce((sum, it) => sum + it.failed, 0));
+  const rowsByGitRepo = [...Map.groupBy(rows, (it) => it.gitRepo).values()];
+  const counts = rowsByGitRepo.map((same) => same.reduce((sum, it) => sum + it.failed, 0));
   return { ...rows[0], failedNames, failed: Math.max(failedNames.length, ...counts) };
 }
 
-function remedyNote(rows: Rows): string[] {
+function formatRemedyNote(rows: NonEmptyRows): string[] {
   const entries = rows.flatMap((row) =>
-    (row.remedies ?? []).map((it) => `${escapeMarkdown(remedyPlace(it, gitRepoName(row)))}\n\n${fencedBlock(it.yaml, "yaml")}`),
+    (row.remedies ?? []).map(
+      (it) => `${escapeMarkdown(formatRemedyIntro(it, getRowGitRepoName(row)))}\n\n${formatFencedBlock(it.yaml, "yaml")}`,
+    ),
   );
   return entries.length === 0
     ? []
-    : [folded("If a controller owns these fields", [remedyAdvice, ...new Set(entries)].join("\n\n"))];
+    : [formatDetailsBlock("If a controller owns these fields", [remedyAdvice, ...new Set(entries)].join("\n\n"))];
 }
 
 /** The notes on other apps that were failing. They explain why the commit's status is red although the row is green. */
-export function neighbourNotes(rows: readonly CommentRow[], nameOf: RowNaming): string[] {
-  const beside = rows.filter((it) => it.remarks?.failingBeside !== undefined);
-  return [...Map.groupBy(beside, (it) => JSON.stringify(it.remarks?.failingBeside)).values()].map((same) => {
-    const { count = 0, names = [] } = same[0]?.remarks?.failingBeside ?? {};
-    const apps = names.map((it) => same[0]?.appNameOf?.(it) ?? it);
-    const subject = `${listNames(apps, count)}${same.length === rows.length ? "" : ` in ${enumerated(same.map(nameOf))}`}`;
+export function formatOtherFailureNotes(rows: readonly CommentRow[], getRowName: RowNamer): string[] {
+  const affected = rows.filter((it) => it.notes?.otherFailingApps !== undefined);
+  return [...Map.groupBy(affected, (it) => JSON.stringify(it.notes?.otherFailingApps)).values()].map((same) => {
+    const { count = 0, names = [] } = same[0]?.notes?.otherFailingApps ?? {};
+    const apps = names.map((it) => same[0]?.getAppName?.(it) ?? it);
+    const subject = `${formatNameList(apps, count)}${same.length === rows.length ? "" : ` in ${joinWithAnd(same.map(getRowName))}`}`;
     return `ℹ️ ${escapeMarkdown(subject)}, which this pull request did not change, ${count === 1 ? "was" : "were"} not healthy at that time.\n`;
   });
 }

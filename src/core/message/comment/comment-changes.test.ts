@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { sampleRow } from "../../../../test/support/samples/comment-row.ts";
-import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
-import { commentBody } from "./comment.ts";
+import type { RolloutChanges } from "../../verdict/bundles/bundle-changes.ts";
+import { formatCommentBody } from "./comment.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { renderComment } from "./comment-template.ts";
 
-function changesOf({ added = [], changed = [], removed = [], ...counts }: Partial<Changes>): Changes {
+function changesOf({ added = [], changed = [], removed = [], ...counts }: Partial<RolloutChanges>): RolloutChanges {
   return {
     added,
     changed,
@@ -19,7 +19,7 @@ function changesOf({ added = [], changed = [], removed = [], ...counts }: Partia
 
 /** The paragraphs about what changes. */
 function lists(...rows: Partial<CommentRow>[]): string {
-  const body = commentBody({ marker: "", rows: rows.map(sampleRow), targets: ["staging", "production"] });
+  const body = formatCommentBody({ marker: "", rows: rows.map(sampleRow), targets: ["staging", "production"] });
   return body
     .split("\n\n")
     .filter((it) => /^(?:Changes|Images?)\b/.test(it))

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { commentMarker, hasCommentMarker, type CommentOwner } from "./comment-marker.ts";
+import { buildCommentMarker, hasCommentMarker, type CommentOwner } from "./comment-marker.ts";
 
 const owner: CommentOwner = {
   instance: { name: "", cluster: "0d3a1a5e-3a42-4c7e-9a53-6f3f0f1f2a11", shard: "" },
@@ -9,9 +9,11 @@ const owner: CommentOwner = {
 };
 
 test("the marker names instance, shard, Notification and destination", () => {
-  expect(commentMarker(owner)).toBe("<!-- signalman:v1 0d3a1a5e-3a42-4c7e-9a53-6f3f0f1f2a11//fleet-default:deployments/pr -->");
+  expect(buildCommentMarker(owner)).toBe(
+    "<!-- signalman:v1 0d3a1a5e-3a42-4c7e-9a53-6f3f0f1f2a11//fleet-default:deployments/pr -->",
+  );
   expect(
-    commentMarker({
+    buildCommentMarker({
       instance: { name: "eu", cluster: "uid", shard: "s1" },
       notification: { kind: "ClusterNotification", namespace: "", name: "all" },
       destination: "pr",
@@ -21,8 +23,8 @@ test("the marker names instance, shard, Notification and destination", () => {
 
 test("a tenant's override that owns its comment is named after the ClusterNotification", () => {
   const notification = { kind: "ClusterNotification", namespace: "", name: "all" } as const;
-  expect(commentMarker({ ...owner, notification, owner: "team-a" })).toMatch(/\/\/all@team-a\/pr -->$/);
-  expect(commentMarker({ ...owner, owner: "team-a" })).toBe(commentMarker(owner));
+  expect(buildCommentMarker({ ...owner, notification, owner: "team-a" })).toMatch(/\/\/all@team-a\/pr -->$/);
+  expect(buildCommentMarker({ ...owner, owner: "team-a" })).toBe(buildCommentMarker(owner));
 });
 
 test("no name ends the comment or passes for another owner's", () => {
@@ -46,16 +48,16 @@ test("no name ends the comment or passes for another owner's", () => {
     ]);
   fc.assert(
     fc.property(owners, owners, (a, b) => {
-      const marker = commentMarker(a);
+      const marker = buildCommentMarker(a);
       expect(marker).toMatch(/^<!-- signalman:v1 [A-Za-z0-9._%/:@-]+ -->$/);
       expect(marker.slice(4, -3)).not.toContain("--");
-      expect(marker === commentMarker(b)).toBe(identity(a) === identity(b));
+      expect(marker === buildCommentMarker(b)).toBe(identity(a) === identity(b));
     }),
   );
 });
 
 test("a marker counts on the first line alone: further down it may be planted", () => {
-  const marker = commentMarker(owner);
+  const marker = buildCommentMarker(owner);
   expect(hasCommentMarker(`${marker}\ntext`, marker)).toBe(true);
   expect(hasCommentMarker(`${marker}\r\ntext`, marker)).toBe(true);
   expect(hasCommentMarker(`text\n${marker}\n`, marker)).toBe(false);

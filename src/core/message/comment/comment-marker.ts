@@ -18,16 +18,16 @@ export interface CommentOwner {
  * All characters except letters, digits, ".", "_" and a single "-" are percent-encoded. So a name cannot end the HTML comment
  * ("--") or imitate the marker of another owner ("/", ":", "@").
  */
-export function commentMarker({ instance, notification, owner, destination }: CommentOwner): string {
+export function buildCommentMarker({ instance, notification, owner, destination }: CommentOwner): string {
   const installation = [instance.name, instance.cluster]
     .filter((it) => it !== "")
-    .map(encode)
+    .map(encodeMarkerPart)
     .join("@");
   const source =
     notification.kind === "ClusterNotification"
-      ? [notification.name, ...(owner === undefined ? [] : [owner])].map(encode).join("@")
-      : `${encode(notification.namespace)}:${encode(notification.name)}`;
-  return `<!-- signalman:v1 ${[installation, encode(instance.shard), source, encode(destination)].join("/")} -->`;
+      ? [notification.name, ...(owner === undefined ? [] : [owner])].map(encodeMarkerPart).join("@")
+      : `${encodeMarkerPart(notification.namespace)}:${encodeMarkerPart(notification.name)}`;
+  return `<!-- signalman:v1 ${[installation, encodeMarkerPart(instance.shard), source, encodeMarkerPart(destination)].join("/")} -->`;
 }
 
 /** True if the body starts with the marker. A marker further down may be planted in an error text or a quotation. */
@@ -35,7 +35,7 @@ export function hasCommentMarker(body: string, marker: string): boolean {
   return body === marker || body.startsWith(`${marker}\n`) || body.startsWith(`${marker}\r\n`);
 }
 
-function encode(part: string): string {
+function encodeMarkerPart(part: string): string {
   return [...new TextEncoder().encode(part)]
     .map((byte, index, bytes) => {
       const character = String.fromCodePoint(byte);

@@ -1,17 +1,17 @@
 import type { AppName } from "../../fleet/record.ts";
 import type { PullRequest } from "../../git/relation.ts";
 import type { MovedFolder } from "../../pull-requests/folders.ts";
-import type { EntryState, OwnFailure, OwnWait } from "../../pull-requests/entry-state.ts";
-import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
+import type { EntryState, EntryFailure, EntryWait } from "../../pull-requests/entry-state.ts";
+import type { RolloutChanges } from "../../verdict/bundles/bundle-changes.ts";
 import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
-import type { Failure, Remedy, PodFault } from "../../verdict/rollout.ts";
+import type { Failure, Remedy, PodFailureKind } from "../../verdict/rollout.ts";
 import type { CommentData } from "../../event-schema/event-data.ts";
-import { withoutFormerVersion, withoutVersion } from "../sentences/app-words.ts";
+import { stripPreviousVersion, stripAppVersion } from "../sentences/app-text.ts";
 import type { MessageRollout } from "../message.ts";
-import type { StandingFailure } from "../sentences/standing-failure.ts";
-import { type Sentence, storedWaitOf, waitSentenceOf } from "../sentences/sentence.ts";
+import type { PreexistingFailureInfo } from "../sentences/preexisting-failure.ts";
+import { type Sentence, toStoredWait, toWaitSentence } from "../sentences/sentence.ts";
 import { limits } from "../../limits.ts";
-import { storeCause } from "../../released/cause.ts";
+import { serializeCause } from "../../released/cause.ts";
 import type { UnconfirmedReason } from "../../pull-requests/unconfirmed.ts";
 
 /** One row of a pull request's comment: the state of that pull request in one stream (GitRepo × target). */
@@ -40,28 +40,28 @@ export interface CommentRow {
   readonly by?: string | undefined;
   readonly isUnderWay?: true | undefined;
 
-  readonly remarks?: Pick<EntryState, "isSuperseded" | "changedSince" | "failingBeside">;
+  readonly notes?: Pick<EntryState, "isSuperseded" | "changedSince" | "otherFailingApps">;
   /** With "unconfirmed". Never stored. */
   readonly unconfirmedReason?: UnconfirmedReason | undefined;
   /** Set in the row of one pull request whose own Pods show a fault. `detail` has their cause. Never stored. */
-  readonly podFault?: PodFault;
+  readonly podFault?: PodFailureKind;
   /** Set with `podFault` if the change was deployed before its Pods began to crash. Never stored. */
   readonly hasRun?: true;
   /** Set in the row of one pull request that was in trouble, and has not run: what was wrong. Untrusted, and never stored. */
-  readonly formerCause?: string;
+  readonly previousCause?: string;
   /** Set in the row of one pull request that has uninstalled apps by moving their folders. Never stored. */
   readonly moves?: readonly MovedFolder[];
   /** The numbers of the pull requests whose own change has this outcome. Absent if there are none. */
   readonly owners?: readonly number[] | undefined;
   /** What the rollout does to the bundles. Only `owners` see this, because for other pull requests it is a later change. */
-  readonly changes?: Changes | undefined;
+  readonly changes?: RolloutChanges | undefined;
   /** The apps that the pull request changed, or that its preview runs. If they are not known, texts name the GitRepo instead. */
   readonly apps?: NamedApps | undefined;
-  /** The GitRepo's name as an app; `appNameOf` names the app of a bundle. Set in the row of one pull request. Never stored. */
-  readonly whole?: AppName | undefined;
-  readonly appNameOf?: ((bundle: string) => string | undefined) | undefined;
+  /** The GitRepo's name as an app; `getAppName` names the app of a bundle. Set in the row of one pull request. Never stored. */
+  readonly gitRepoApp?: AppName | undefined;
+  readonly getAppName?: ((bundle: string) => string | undefined) | undefined;
   /** Set in the row of one pull request if its own change failed or was rolled back, and the stream announces that. Never stored. */
-  readonly isAlarming?: true;
+  readonly needsAnnouncement?: true;
   /** The pull request of a preview's row. The host no longer lists it when the preview ends. */
   readonly previewOf?: PullRequest | undefined;
   readonly ready: number;
@@ -86,58 +86,60 @@ export type RowDetail =
   /** With "deployed": the first few clusters that the success left out. */
   | { readonly kind: "offline"; readonly names: readonly string[] }
   /** With "inProgress". */
-  | ({ readonly kind: "waiting" } & Omit<OwnWait, "ms">)
+  | ({ readonly kind: "waiting" } & Omit<EntryWait, "ms">)
   /** With "inProgress": this commit failed, and Fleet has another one now. Never stored. */
   | { readonly kind: "overtaken"; readonly commit: string }
   /** With "failed". */
-  | ({ readonly kind: "standing" } & StandingFailure)
+  | ({ readonly kind: "standing" } & PreexistingFailureInfo)
   /** With "failed": the change is not at fault, and `by` cannot name what is. Never stored. */
   | { readonly kind: "heldUp"; readonly isByChange: boolean }
   /** With "removed": the resources stay. `names` is absent if those of all apps do. Never stored. */
   | { readonly kind: "kept"; readonly names?: readonly string[] };
 
-export function waitingDetail(sentence: Sentence): RowDetail {
-  return { kind: "waiting", ...storedWaitOf(sentence) };
+export function toWaitingDetail(sentence: Sentence): RowDetail {
+  return { kind: "waiting", ...toStoredWait(sentence) };
 }
 
 /** What the row waits for; undefined if it does not say. */
-export function waitOf({ state, detail }: CommentRow): Sentence | undefined {
-  return state === "inProgress" && detail?.kind === "waiting" ? waitSentenceOf(detail) : undefined;
+export function getRowWait({ state, detail }: CommentRow): Sentence | undefined {
+  return state === "inProgress" && detail?.kind === "waiting" ? toWaitSentence(detail) : undefined;
 }
 
 /** The row's apps. They have a version only if the row's state is about that version. */
-export function shownApps({ apps, commit, state, changed, previewOf }: CommentRow): NamedApps | undefined {
+export function getShownApps({ apps, commit, state, changed, previewOf }: CommentRow): NamedApps | undefined {
   const runs = changed || previewOf !== undefined;
-  const isBrought = state === "failed" || state === "inProgress" || (state === "deployed" && runs);
-  const shown = (app: NamedApp): NamedApp =>
-    isBrought && apps?.commit === commit
-      ? withoutFormerVersion(app)
-      : withoutVersion({ ...app, isRemoved: isBrought ? app.isRemoved : undefined });
-  return apps && { ...apps, listed: apps.listed.map(shown) };
+  const hasRelevantVersion = state === "failed" || state === "inProgress" || (state === "deployed" && runs);
+  const toShownApp = (app: NamedApp): NamedApp =>
+    hasRelevantVersion && apps?.commit === commit
+      ? stripPreviousVersion(app)
+      : stripAppVersion({ ...app, isRemoved: hasRelevantVersion ? app.isRemoved : undefined });
+  return apps && { ...apps, listed: apps.listed.map(toShownApp) };
 }
 
 /** What a row shows of a rollout's failure. */
-export function failureCells({
+export function buildFailureCells({
   clusters: { failed, failedNames },
   failure,
   remedies,
   workloadUrl,
-}: MessageRollout): Omit<OwnFailure, "isDrift"> {
+}: MessageRollout): Omit<EntryFailure, "isDrift"> {
   return {
     // A failed Job counts no clusters. Other apps may fail on some clusters meanwhile, but the Job's error is not the cause.
     ...(failure?.kind === "job" ? { failed: 0, failedNames: [] } : { failed, failedNames }),
-    failureMessage: failure === null ? "" : failureText(failure),
+    failureMessage: failure === null ? "" : formatRowFailure(failure),
     ...(remedies && { remedies }),
     ...(workloadUrl && { workloadUrl }),
   };
 }
 
 /** Fleet's whole message, after the bundle that it is about, or the bundles that a failed Job has uninstalled. */
-function failureText({ clusters: [first], message, uninstalled }: Failure): string {
+function formatRowFailure({ clusters: [first], message, uninstalled }: Failure): string {
   if (uninstalled !== undefined) {
     const names = uninstalled.slice(0, limits.namesInDescriptionMax);
-    return `${storeCause({ uninstalled: { names, more: uninstalled.length - names.length }, text: "" }).trimEnd()}\n${message}`;
+    return `${serializeCause({ uninstalled: { names, more: uninstalled.length - names.length }, text: "" }).trimEnd()}\n${message}`;
   }
   if (first === undefined) return message;
-  return first.bundle === "" || first.message === "" ? first.message : storeCause({ bundle: first.bundle, text: first.message });
+  return first.bundle === "" || first.message === ""
+    ? first.message
+    : serializeCause({ bundle: first.bundle, text: first.message });
 }

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { limits } from "../../limits.ts";
-import { commentBody } from "./comment.ts";
+import { formatCommentBody } from "./comment.ts";
 import { hasCommentMarker } from "./comment-marker.ts";
 import type { CommentRow } from "./comment-row.ts";
 import { renderComment } from "./comment-template.ts";
@@ -39,7 +39,7 @@ const table = `**{{pullRequest.title}}**
 {{/each}}`;
 
 test("without a body it is the table", () => {
-  expect(render("")).toBe(commentBody({ marker, rows: [row] }));
+  expect(render("")).toBe(formatCommentBody({ marker, rows: [row] }));
 });
 
 test("a named installation is in the heading and in templates, and the marker stays first", () => {

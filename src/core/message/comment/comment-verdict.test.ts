@@ -2,11 +2,12 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { tableRows, verdictOf } from "../../../../simulator/world/comment-table.ts";
 import { commentStates, failedRow, stageRow } from "../../../../test/support/samples/comment-states.ts";
-import { commentBody } from "./comment.ts";
+import { formatCommentBody } from "./comment.ts";
 import type { CommentRow } from "./comment-row.ts";
-import { shortLabel } from "./row-verdict.ts";
+import { formatShortRowLabel } from "./row-verdict.ts";
 
-const bodyOf = (rows: readonly CommentRow[]) => commentBody({ marker: "<!-- m -->", rows, targets: ["dev", "test", "prod"] });
+const bodyOf = (rows: readonly CommentRow[]) =>
+  formatCommentBody({ marker: "<!-- m -->", rows, targets: ["dev", "test", "prod"] });
 
 test.each(Object.entries(commentStates))("%s", (line, rows) => {
   expect(bodyOf(rows).split("\n")[1]).toBe(`### ${line}`);
@@ -48,7 +49,9 @@ test("in any mix of rows, a reader finds every row, and a table has three column
     fc.property(mixedRows, (rows) => {
       const body = bodyOf(rows);
       const read = tableRows(body).map((it) => [it.gitRepo, it.target, it.state, it.commit, it.clusters.split(",")[0]].join());
-      const given = rows.map((it) => [it.gitRepo, it.target, shortLabel(it), it.commit, `${it.ready}/${it.total}`].join());
+      const given = rows.map((it) =>
+        [it.gitRepo, it.target, formatShortRowLabel(it), it.commit, `${it.ready}/${it.total}`].join(),
+      );
       expect(read.sort()).toEqual(given.sort());
       expect(body).not.toMatch(/^(\|[^|\n]*){5}/m);
     }),

@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sampleRow as row } from "../../../../test/support/samples/comment-row.ts";
-import { commentBody } from "./comment.ts";
-import { type CommentRow, waitingDetail } from "./comment-row.ts";
+import { formatCommentBody } from "./comment.ts";
+import { type CommentRow, toWaitingDetail } from "./comment-row.ts";
 
 const marker = "<!-- signalman:v1 uid//fleet-default:deployments/pr -->";
 const older = "1d0c3e2f4a6b8c0d2e4f6a8b0c2d4e6f8a0b2c4d";
@@ -26,7 +26,7 @@ describe("the default comment", () => {
       failedRow,
       row({ gitRepo: "fleet-default/pay", target: "prod", state: "rolledBack", rolledBackTo: older, ready: 40, total: 40 }),
     ];
-    expect(commentBody({ marker, rows })).toMatchInlineSnapshot(`
+    expect(formatCommentBody({ marker, rows })).toMatchInlineSnapshot(`
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
       ### ❌ shop failed in prod
 
@@ -54,7 +54,7 @@ describe("the default comment", () => {
 
   test("GitRepos that the rollout did not change fold under one line", () => {
     const rows = [row({ target: "dev" }), ...["a", "b"].map((it) => row({ gitRepo: `fleet-default/${it}`, changed: false }))];
-    expect(commentBody({ marker, rows })).toMatchInlineSnapshot(`
+    expect(formatCommentBody({ marker, rows })).toMatchInlineSnapshot(`
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
       ### ✅ shop is deployed to dev
 
@@ -74,13 +74,13 @@ describe("the default comment", () => {
   });
 
   test("an unchanged GitRepo that failed is not folded away", () => {
-    expect(commentBody({ marker, rows: [row({ changed: false, state: "failed" })] })).toMatch(
+    expect(formatCommentBody({ marker, rows: [row({ changed: false, state: "failed" })] })).toMatch(
       /### ❌ shop failed\n(?!.*<details>)/s,
     );
   });
 
   test("with several failures, each names its stage", () => {
-    const body = commentBody({ marker, rows: [failedRow, row({ target: "dev", state: "failed", failureMessage: "no" })] });
+    const body = formatCommentBody({ marker, rows: [failedRow, row({ target: "dev", state: "failed", failureMessage: "no" })] });
     expect(body).toContain("**2 clusters failed in prod: c1, c7**");
     expect(body).toContain("**Fleet could not apply this commit in dev**\n> no\n");
   });
@@ -90,22 +90,22 @@ describe("the default comment", () => {
     ['web: cannot patch "web" with kind Service: no port', "web: no port", true],
     ["", "Fleet did not report a reason.", false],
   ])("the error %j stands unfolded as %j; the whole is folded: %s", (failureMessage, cause, isFolded) => {
-    const [unfolded, folded] = commentBody({ marker, rows: [{ ...failedRow, failureMessage }] }).split("<details>");
+    const [unfolded, folded] = formatCommentBody({ marker, rows: [{ ...failedRow, failureMessage }] }).split("<details>");
     expect(unfolded).toContain(`\n\n> ${cause} (on c1, c7)\n`);
     expect(folded?.includes(failureMessage) ?? false).toBe(isFolded);
   });
 
   test("what a row waits for stands below the first line", () => {
-    const body = commentBody({
+    const body = formatCommentBody({
       marker,
-      rows: [row({ state: "inProgress", ready: 0, detail: waitingDetail({ opening: "0/3 clusters ready, 3 offline" }) })],
+      rows: [row({ state: "inProgress", ready: 0, detail: toWaitingDetail({ prefix: "0/3 clusters ready, 3 offline" }) })],
     });
     expect(body).toContain("is waiting to deploy to 3 clusters\n\n> 0/3 clusters ready, 3 offline\n");
   });
 
   test("targets stand in the Notification's order, and one without changes stays beside the others", () => {
     const rows = [row({ target: "production", changed: false }), row({ target: "gone" }), row({ target: "staging" })];
-    const body = commentBody({ marker, rows, targets: ["staging", "production", ""] });
+    const body = formatCommentBody({ marker, rows, targets: ["staging", "production", ""] });
     expect(body.match(/(?<=^\| )[a-z]+ \| [^|]+/gm)).toEqual([
       "staging | ✅ Deployed ",
       "production | ➖ No changes ",
@@ -116,14 +116,14 @@ describe("the default comment", () => {
 
   test("the order of the rows does not matter", () => {
     const rows = ["b", "a", "c"].map((target) => row({ target }));
-    expect(commentBody({ marker, rows })).toBe(commentBody({ marker, rows: rows.toReversed() }));
+    expect(formatCommentBody({ marker, rows })).toBe(formatCommentBody({ marker, rows: rows.toReversed() }));
   });
 });
 
 describe("untrusted text does nothing", () => {
   test("an error cannot leave its fence, nor plant a marker", () => {
     const failureMessage = `before\n\`\`\`\`\n</details>\n${marker}\n@octocat`;
-    const body = commentBody({ marker, rows: [row({ state: "failed", failureMessage })] });
+    const body = formatCommentBody({ marker, rows: [row({ state: "failed", failureMessage })] });
     expect(body).toMatchInlineSnapshot(`
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
       ### ❌ shop failed
@@ -150,7 +150,7 @@ describe("untrusted text does nothing", () => {
 
   test("names add no cell, mention, link, HTML or comment", () => {
     const gitRepo = "a|b`c` @octocat #12 <!-- x --> <b> [l](https://x.test) www.x.test\n|x|";
-    expect(commentBody({ marker, rows: [row({ gitRepo, commit: "main|x" })] })).toMatchInlineSnapshot(`
+    expect(formatCommentBody({ marker, rows: [row({ gitRepo, commit: "main|x" })] })).toMatchInlineSnapshot(`
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
       ### ✅ ​/x.test) www​.x.test \\|x\\| is deployed to 3 clusters
 
@@ -196,7 +196,7 @@ describe("whatever the rows hold", () => {
   test("no row has another number of cells, the body fits, and its structure is closed", () => {
     fc.assert(
       fc.property(fc.array(anyRow, { maxLength: 60 }), (rows) => {
-        const body = commentBody({ marker, rows });
+        const body = formatCommentBody({ marker, rows });
         expect(body.length).toBeLessThanOrEqual(60_000);
         expect(body.startsWith(`${marker}\n### `)).toBe(true);
         expect(body).toMatch(/kept up to date by Signalman<\/sub>$/i);
@@ -219,7 +219,7 @@ describe("whatever the rows hold", () => {
     const rows = Array.from({ length: 2_000 }, (_, index) =>
       row({ gitRepo: `fleet-default/service-${String(index).padStart(4, "0")}` }),
     );
-    const body = commentBody({
+    const body = formatCommentBody({
       marker,
       rows: [...rows, row({ gitRepo: "fleet-default/zz", state: "failed", failureMessage: "why" })],
     });
@@ -246,7 +246,7 @@ function linesOutsideOfFences(body: string): string[] {
 test("many GitRepos that have not changed yet are folded, and a few are shown", () => {
   const bodyWith = (length: number) => {
     const others = Array.from({ length }, (_, index) => row({ gitRepo: `a/app${index}`, state: "inProgress", changed: false }));
-    return commentBody({ marker, rows: [row({}), ...others] });
+    return formatCommentBody({ marker, rows: [row({}), ...others] });
   };
   expect(bodyWith(3)).not.toContain("<details>");
   expect(bodyWith(4)).toContain("<summary>4 GitRepos were not changed by the latest commit so far</summary>");
@@ -254,20 +254,20 @@ test("many GitRepos that have not changed yet are folded, and a few are shown", 
 
 test("hundreds of unchanged GitRepos are one line, without a table", () => {
   const rows = Array.from({ length: 500 }, (_, index) => row({ gitRepo: `a/app${index}`, changed: false }));
-  expect(commentBody({ marker, rows })).toContain("\n500 GitRepos were not changed by the latest commit.\n");
+  expect(formatCommentBody({ marker, rows })).toContain("\n500 GitRepos were not changed by the latest commit.\n");
 });
 
 test("stages of one cluster each that wait for the same share a note, which names both clusters", () => {
   const rows = ["dev", "prod"].map((target) => {
-    const detail = waitingDetail({ opening: "", names: [`${target}1`], cause: { text: "no quota" } });
+    const detail = toWaitingDetail({ prefix: "", names: [`${target}1`], cause: { text: "no quota" } });
     return row({ target, state: "inProgress", ready: 0, total: 1, detail });
   });
-  expect(commentBody({ marker, rows }).match(/^> .*/gm)).toEqual(["> no quota (on dev1, prod1)"]);
+  expect(formatCommentBody({ marker, rows }).match(/^> .*/gm)).toEqual(["> no quota (on dev1, prod1)"]);
 });
 
 test("a stage's word in a GitRepo's name does not change the order of rows that have a target", () => {
-  const rows = ["cart", "dev-portal"].map((name) => row({ gitRepo: `a/${name}`, whole: { name }, target: "prod" }));
-  expect(commentBody({ marker, rows })).toContain("### ✅ cart and dev-portal are deployed to prod\n");
+  const rows = ["cart", "dev-portal"].map((name) => row({ gitRepo: `a/${name}`, gitRepoApp: { name }, target: "prod" }));
+  expect(formatCommentBody({ marker, rows })).toContain("### ✅ cart and dev-portal are deployed to prod\n");
 });
 
 test("rows that are not confirmed for different reasons each get their own explanation", () => {
@@ -275,5 +275,5 @@ test("rows that are not confirmed for different reasons each get their own expla
   const rows = Object.entries(reasons).map(([target, unconfirmedReason]) =>
     row({ target, state: "unconfirmed", unconfirmedReason }),
   );
-  expect(commentBody({ marker: "", rows })).toMatch(/^In prod, the clusters .*\.\n\nIn staging, the promotion .*\.$/m);
+  expect(formatCommentBody({ marker: "", rows })).toMatch(/^In prod, the clusters .*\.\n\nIn staging, the promotion .*\.$/m);
 });

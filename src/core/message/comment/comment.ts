@@ -1,19 +1,26 @@
-import { stagePlaceOf } from "../../fleet/stage-words.ts";
+import { getStageNameRank } from "../../fleet/stage-names.ts";
 import { limits } from "../../limits.ts";
-import { causeNotes, failedAppsNotes, folded, formerCauseNotes, moveNotes, neighbourNotes } from "./comment-cause.ts";
-import { changeLists } from "./comment-changes.ts";
+import {
+  formatCauseNotes,
+  formatFailedAppsNotes,
+  formatDetailsBlock,
+  formatPreviousCauseNotes,
+  formatMoveNotes,
+  formatOtherFailureNotes,
+} from "./comment-cause.ts";
+import { formatChangeLists } from "./comment-changes.ts";
 import type { CommentRow } from "./comment-row.ts";
-import { rowsText, wholeLine } from "./comment-table.ts";
-import { verdictLine } from "./comment-verdict.ts";
-import { appsOfRow, gitRepoName, nameText, stageNaming } from "./comment-words.ts";
-import { listNames, moreNotShown } from "../sentences/names.ts";
-import { shortLabel, urgencyOf } from "./row-verdict.ts";
+import { formatCommentTable, formatFullTableLine } from "./comment-table.ts";
+import { formatVerdictLine } from "./comment-verdict.ts";
+import { getRowApps, getRowGitRepoName, formatMarkdownName, createStageNamer } from "./comment-names.ts";
+import { formatNameList, formatMoreNotShown } from "../sentences/names.ts";
+import { formatShortRowLabel, getRowUrgency } from "./row-verdict.ts";
 import { escapeMarkdown } from "../../text/escape-markdown.ts";
-import { capitalised } from "../../text/letter-case.ts";
+import { capitalize } from "../../text/letter-case.ts";
 import { explainUnconfirmed } from "../../pull-requests/unconfirmed.ts";
 
 export interface Comment {
-  /** From `commentMarker`; the first line of the body. */
+  /** From `buildCommentMarker`; the first line of the body. */
   readonly marker: string;
   /** `SIGNALMAN_NAME`; absent if there is none. */
   readonly installation?: string | undefined;
@@ -28,51 +35,51 @@ export interface Comment {
  * table of the GitRepos that the rollout did not change. At most `limits.commentBodyMax` UTF-16 units. Whole rows and errors are
  * left out to fit, failed rows last, and a line counts them.
  */
-export function commentBody({ marker, installation = "", rows, targets }: Comment): string {
-  const { quiet, concerned } = splitRows(inStageOrder(inOrder(rows, targets)));
-  const verdict = verdictOf({ quiet, concerned });
-  const heading = `### ${verdict}${installation === "" ? "" : ` · ${nameText(installation)}`}`;
-  const budget = new Budget(limits.commentBodyMax - marker.length - heading.length - reservedForNotes);
-  const fitting = (notes: readonly string[], what: string) => {
+export function formatCommentBody({ marker, installation = "", rows, targets }: Comment): string {
+  const { quiet, concerned: affected } = splitRows(sortRowsByStage(sortRowsByTarget(rows, targets)));
+  const verdict = formatRowsVerdict({ quiet, concerned: affected });
+  const heading = `### ${verdict}${installation === "" ? "" : ` · ${formatMarkdownName(installation)}`}`;
+  const budget = new LengthBudget(limits.commentBodyMax - marker.length - heading.length - reservedForNotes);
+  const fitNotes = (notes: readonly string[], what: string) => {
     const shown = notes.filter((it) => budget.take(it));
-    return [...shown, ...notShown(notes.length - shown.length, what)];
+    return [...shown, ...formatOmittedNote(notes.length - shown.length, what)];
   };
   // If not all rows fit, the most urgent are kept, and deployed rows are dropped first. The table itself keeps its order.
-  const rank = (row: CommentRow) => (row.state === "deployed" ? Number.MAX_SAFE_INTEGER : urgencyOf(row));
-  const shown = new Set(concerned.toSorted((a, b) => rank(a) - rank(b)).filter((row) => budget.take(wholeLine(row))));
-  const nameOf = stageNaming(concerned);
-  const showsState = new Set(concerned.map(shortLabel)).size > 1;
-  const { table, facts, hasVersions } = rowsText(
-    concerned.filter((it) => shown.has(it)),
+  const rank = (row: CommentRow) => (row.state === "deployed" ? Number.MAX_SAFE_INTEGER : getRowUrgency(row));
+  const shown = new Set(affected.toSorted((a, b) => rank(a) - rank(b)).filter((row) => budget.take(formatFullTableLine(row))));
+  const getRowName = createStageNamer(affected);
+  const showsState = new Set(affected.map(formatShortRowLabel)).size > 1;
+  const { table, facts, hasVersions } = formatCommentTable(
+    affected.filter((it) => shown.has(it)),
     { showsState },
   );
   // A table that adds only counts to the first line is folded.
-  const isUnfolded = showsState || hasVersions === true;
+  const isExpanded = showsState || hasVersions === true;
   return [
     marker,
     heading,
     "",
-    ...fitting([...failedAppsNotes(concerned), ...moveNotes(concerned)], "remark"),
-    ...fitting(causeNotes([...shown], { nameOf, verdict }), "error"),
-    ...(isUnfolded ? [...table, ""] : []),
-    ...fitting(explainUnconfirmedRows(concerned, nameOf), "remark"),
-    ...fitting(formerCauseNotes([...shown], { nameOf, verdict }), "error"),
-    ...fitting(changeLists(concerned, nameOf), "rollout"),
-    ...fitting(neighbourNotes(concerned, nameOf), "remark"),
-    ...(isUnfolded || table.length === 0 ? [] : [folded("Clusters", table.join("\n"))]),
-    ...notShown(concerned.length - shown.size, "row"),
-    ...(quiet.length > 0 ? quietDetails(quiet, budget) : []),
-    smallPrint([...facts, "kept up to date by Signalman"]),
+    ...fitNotes([...formatFailedAppsNotes(affected), ...formatMoveNotes(affected)], "remark"),
+    ...fitNotes(formatCauseNotes([...shown], { getRowName, verdict }), "error"),
+    ...(isExpanded ? [...table, ""] : []),
+    ...fitNotes(explainUnconfirmedRows(affected, getRowName), "remark"),
+    ...fitNotes(formatPreviousCauseNotes([...shown], { getRowName, verdict }), "error"),
+    ...fitNotes(formatChangeLists(affected, getRowName), "rollout"),
+    ...fitNotes(formatOtherFailureNotes(affected, getRowName), "remark"),
+    ...(isExpanded || table.length === 0 ? [] : [formatDetailsBlock("Clusters", table.join("\n"))]),
+    ...formatOmittedNote(affected.length - shown.size, "row"),
+    ...(quiet.length > 0 ? formatUnchangedRows(quiet, budget) : []),
+    formatFooter([...facts, "kept up to date by Signalman"]),
   ].join("\n");
 }
 
 /** The first line of the default body, without the installation. */
-export function commentVerdict({ rows, targets }: Pick<Comment, "rows" | "targets">): string {
-  return verdictOf(splitRows(inStageOrder(inOrder(rows, targets))));
+export function formatCommentVerdict({ rows, targets }: Pick<Comment, "rows" | "targets">): string {
+  return formatRowsVerdict(splitRows(sortRowsByStage(sortRowsByTarget(rows, targets))));
 }
 
-function verdictOf({ quiet, concerned }: ReturnType<typeof splitRows>): string {
-  return verdictLine(concerned.length > 0 ? concerned : quiet);
+function formatRowsVerdict({ quiet, concerned: affected }: ReturnType<typeof splitRows>): string {
+  return formatVerdictLine(affected.length > 0 ? affected : quiet);
 }
 
 /**
@@ -86,17 +93,17 @@ function splitRows(rows: readonly CommentRow[]): Record<"quiet" | "concerned", r
   return { quiet: rows.filter((it) => !gitRepos.has(it.gitRepo)), concerned: rows.filter((it) => gitRepos.has(it.gitRepo)) };
 }
 
-function smallPrint(facts: readonly string[]): string {
-  return `<sub>${capitalised(facts.join(" · "))}</sub>`;
+function formatFooter(facts: readonly string[]): string {
+  return `<sub>${capitalize(facts.join(" · "))}</sub>`;
 }
 
 /** One sentence for each reason. It names its rows only if the reasons differ. */
-function explainUnconfirmedRows(rows: readonly CommentRow[], nameOf: (row: CommentRow) => string): readonly string[] {
+function explainUnconfirmedRows(rows: readonly CommentRow[], getRowName: (row: CommentRow) => string): readonly string[] {
   const unconfirmed = rows.filter((it) => it.state === "unconfirmed");
   const byReason = Map.groupBy(unconfirmed, (it) => it.unconfirmedReason);
   return [...byReason].map(([reason, own]) => {
-    const where = byReason.size > 1 ? `in ${escapeMarkdown(listNames(own.map(nameOf), own.length))}, ` : "";
-    return `${capitalised(where + explainUnconfirmed(reason))}.\n`;
+    const where = byReason.size > 1 ? `in ${escapeMarkdown(formatNameList(own.map(getRowName), own.length))}, ` : "";
+    return `${capitalize(where + explainUnconfirmed(reason))}.\n`;
   });
 }
 
@@ -106,7 +113,7 @@ const alwaysShown: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"
 const undecidedShownMax = 3;
 
 /** Above this number, folded rows are only counted. Nobody reads so many, and each row's stream would render all rows. */
-const foldedListedMax = 100;
+const collapsedRowsMax = 100;
 
 function isUndecided({ state, changed }: CommentRow): boolean {
   return state === "inProgress" && !changed;
@@ -115,7 +122,7 @@ function isUndecided({ state, changed }: CommentRow): boolean {
 /** Space for the notes, the heads and frames of the tables, the small print, and the line ends between them. */
 const reservedForNotes = 6_000;
 
-class Budget {
+class LengthBudget {
   #left: number;
   constructor(units: number) {
     this.#left = units;
@@ -129,20 +136,20 @@ class Budget {
 }
 
 /** Sorts by target, in the order of `targets`, and then by name. Targets that are not listed come last. */
-export function inOrder(rows: readonly CommentRow[], targets: readonly string[] = []): CommentRow[] {
+export function sortRowsByTarget(rows: readonly CommentRow[], targets: readonly string[] = []): CommentRow[] {
   const rank = ({ target }: CommentRow) => (targets.includes(target) ? targets.indexOf(target) : targets.length);
-  return rows.toSorted((a, b) => rank(a) - rank(b) || byName(a, b));
+  return rows.toSorted((a, b) => rank(a) - rank(b) || compareRowsByName(a, b));
 }
 
 /** Puts `shop-staging` before `shop-prod`. A row with a target has its stage, so `dev-portal` is then only a name. */
-function inStageOrder(rows: readonly CommentRow[]): CommentRow[] {
-  const guessOf = (row: CommentRow) => (row.target === "" ? gitRepoName(row) : "");
-  const placeOf = (row: CommentRow) =>
-    stagePlaceOf(appsOfRow({ ...row, target: "" }).stage || (row.apps?.on?.stages[0] ?? guessOf(row)));
-  return [...Map.groupBy(rows, placeOf)].sort(([one], [other]) => one - other).flatMap(([, same]) => same);
+function sortRowsByStage(rows: readonly CommentRow[]): CommentRow[] {
+  const guessStage = (row: CommentRow) => (row.target === "" ? getRowGitRepoName(row) : "");
+  const getRowRank = (row: CommentRow) =>
+    getStageNameRank(getRowApps({ ...row, target: "" }).stage || (row.apps?.on?.stages[0] ?? guessStage(row)));
+  return [...Map.groupBy(rows, getRowRank)].sort(([one], [other]) => one - other).flatMap(([, same]) => same);
 }
 
-export function byName(a: CommentRow, b: CommentRow): number {
+export function compareRowsByName(a: CommentRow, b: CommentRow): number {
   return (
     compare(a.gitRepo, b.gitRepo) ||
     compare(a.target, b.target) ||
@@ -157,17 +164,17 @@ function compare(a: string, b: string): number {
   return a < b ? -1 : 1;
 }
 
-function quietDetails(rows: readonly CommentRow[], budget: Budget): string[] {
-  const shown = rows.length > foldedListedMax ? [] : rows.filter((row) => budget.take(wholeLine(row)));
+function formatUnchangedRows(rows: readonly CommentRow[], budget: LengthBudget): string[] {
+  const shown = rows.length > collapsedRowsMax ? [] : rows.filter((row) => budget.take(formatFullTableLine(row)));
   const gitRepos = new Set(rows.map((row) => row.gitRepo)).size;
   const count = gitRepos === 1 ? "1 GitRepo was not changed" : `${gitRepos} GitRepos were not changed`;
   const line = `${count} by the latest commit${rows.some(isUndecided) ? " so far" : ""}`;
   if (shown.length === 0) return [`${line}.`, ""];
-  const notes = notShown(rows.length - shown.length, "row");
-  const { table, facts } = rowsText(shown, { showsState: true });
-  return [folded(line, [...table, "", ...notes, ...(facts.length > 0 ? [smallPrint(facts)] : [])].join("\n"))];
+  const notes = formatOmittedNote(rows.length - shown.length, "row");
+  const { table, facts } = formatCommentTable(shown, { showsState: true });
+  return [formatDetailsBlock(line, [...table, "", ...notes, ...(facts.length > 0 ? [formatFooter(facts)] : [])].join("\n"))];
 }
 
-function notShown(count: number, what: string): string[] {
-  return count > 0 ? [moreNotShown(count, what), ""] : [];
+function formatOmittedNote(count: number, what: string): string[] {
+  return count > 0 ? [formatMoreNotShown(count, what), ""] : [];
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sampleRow } from "../../../../test/support/samples/comment-row.ts";
 import type { CommentRow } from "./comment-row.ts";
-import { commentBody } from "./comment.ts";
+import { formatCommentBody } from "./comment.ts";
 
 const immutable = (app: string) => `Deployment.apps "${app}": spec.selector: field is immutable`;
 
@@ -11,7 +11,7 @@ function failed(app: string, changes: Partial<CommentRow> = {}): CommentRow {
 }
 
 function notesOf(...rows: readonly CommentRow[]): string[] {
-  return commentBody({ marker: "", rows }).match(/^(?:\*\*|> |Shown ).*/gm) ?? [];
+  return formatCommentBody({ marker: "", rows }).match(/^(?:\*\*|> |Shown ).*/gm) ?? [];
 }
 
 test("errors that differ only in names share a note, and another error has its own", () => {
@@ -34,7 +34,9 @@ test("a shared note names the clusters of all rows, and not as the place of the 
 
 test("what was wrong is said once for each cause", () => {
   const causes = Object.entries({ cart: immutable("cart"), mail: "no space", pay: immutable("pay") });
-  const rows = causes.map(([app, formerCause]) => sampleRow({ gitRepo: `fleet-default/${app}`, state: "removed", formerCause }));
+  const rows = causes.map(([app, previousCause]) =>
+    sampleRow({ gitRepo: `fleet-default/${app}`, state: "removed", previousCause }),
+  );
   expect(notesOf(...rows)).toEqual([
     "**Previous error**",
     `> ${immutable("cart")}`,

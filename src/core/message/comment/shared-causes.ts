@@ -1,40 +1,43 @@
 import { escapeMarkdown } from "../../text/escape-markdown.ts";
-import { errorForm } from "../errors/error-form.ts";
-import { listNames } from "../sentences/names.ts";
+import { fingerprintError } from "../errors/error-fingerprint.ts";
+import { formatNameList } from "../sentences/names.ts";
 import type { CommentRow } from "./comment-row.ts";
-import { appsOfRow, gitRepoName, type RowNaming } from "./comment-words.ts";
+import { getRowApps, getRowGitRepoName, type RowNamer } from "./comment-names.ts";
 
-export type Rows = [CommentRow, ...CommentRow[]];
+export type NonEmptyRows = [CommentRow, ...CommentRow[]];
 
 /** The rows that share a note. */
 export interface SharedCause {
   /** The rows whose text the note shows. */
-  readonly shown: Rows;
+  readonly shown: NonEmptyRows;
   /** The rows whose texts have other names in them. */
-  readonly alike: readonly CommentRow[];
+  readonly similar: readonly CommentRow[];
 }
 
 type RowText = (row: CommentRow) => string;
 
 /** Groups rows of one kind by their cause. Each edit outside git is its own cause, because it tells little but a resource's name. */
-export function sharedCauses(rows: readonly CommentRow[], textOf: RowText, kindOf: RowText = () => ""): SharedCause[] {
-  const byText = [...Map.groupBy(rows, (it) => kindOf(it) + textOf(it)).values()] as Rows[];
+export function groupRowsByCause(rows: readonly CommentRow[], getText: RowText, getKind: RowText = () => ""): SharedCause[] {
+  const byText = [...Map.groupBy(rows, (it) => getKind(it) + getText(it)).values()] as NonEmptyRows[];
   const byForm = Map.groupBy(byText, (same) => {
     const [first] = same;
-    return kindOf(first) + (first.isDrift === true ? textOf(first) : errorForm(textOf(first), same.flatMap(namesOf)));
+    return (
+      getKind(first) + (first.isDrift === true ? getText(first) : fingerprintError(getText(first), same.flatMap(listRowNames)))
+    );
   });
-  return [...byForm.values()].map(([shown, ...alike]) => ({ shown: shown as Rows, alike: alike.flat() }));
+  return [...byForm.values()].map(([shown, ...similar]) => ({ shown: shown as NonEmptyRows, similar: similar.flat() }));
 }
 
-function namesOf(row: CommentRow): string[] {
-  return [gitRepoName(row), ...appsOfRow(row).apps.map((it) => it.name)];
+function listRowNames(row: CommentRow): string[] {
+  return [getRowGitRepoName(row), ...getRowApps(row).apps.map((it) => it.name)];
 }
 
-const alikeListedMax = 20;
+const similarListedMax = 20;
 
 /** Says whose text a note shows, as a paragraph of Markdown; empty if all its rows have that text. */
-export function alikeNote({ shown, alike }: SharedCause, nameOf: RowNaming): string[] {
-  if (alike.length === 0) return [];
-  const listed = (rows: readonly CommentRow[]) => escapeMarkdown(listNames(rows.map(nameOf), rows.length, alikeListedMax));
-  return [`Shown for ${listed(shown)}. Same cause in: ${listed(alike)}\n`];
+export function formatSameCauseNote({ shown, similar }: SharedCause, getRowName: RowNamer): string[] {
+  if (similar.length === 0) return [];
+  const formatNames = (rows: readonly CommentRow[]) =>
+    escapeMarkdown(formatNameList(rows.map(getRowName), rows.length, similarListedMax));
+  return [`Shown for ${formatNames(shown)}. Same cause in: ${formatNames(similar)}\n`];
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { jobErrors } from "../../../../test/support/samples/job-errors.ts";
-import { cutToCause } from "./cut-to-cause.ts";
-import { errorBlock, errorLine, shortenError } from "./error-text.ts";
+import { truncateError } from "./truncate-error.ts";
+import { formatErrorBlock, summarizeError, shortenError } from "./error-text.ts";
 import { errorOf } from "../../../../test/support/samples/fleet-errors.ts";
 
 /** Every message here but those marked "in the wild" is from a recording of a real Fleet. */
@@ -71,24 +71,24 @@ describe("the essence of Fleet's errors", () => {
     ["", ""],
     ["error: ", "error:"],
   ])("%s", (message, essence) => {
-    expect(errorLine(errorOf(message))).toBe(essence);
+    expect(summarizeError(errorOf(message))).toBe(essence);
   });
 
   test("control characters, direction marks and line ends go", () => {
-    expect(errorLine("a\u001b[31mred\u202Eevil\r\nnext\u0000")).toBe("a[31mredevil next");
+    expect(summarizeError("a\u001b[31mred\u202Eevil\r\nnext\u0000")).toBe("a[31mredevil next");
   });
 
   test("hostile text is read in linear time", () => {
     const began = process.cpuUsage();
     for (const unit of ["[", "]; ", ": ", "Invalid value: ", 'level=fatal msg="', "error ", " modified {", "\\"])
-      errorLine(unit.repeat(100_000));
+      summarizeError(unit.repeat(100_000));
     expect(process.cpuUsage(began).user).toBeLessThan(500_000);
   });
 });
 
 describe("the whole text, for a fenced block", () => {
   test("keeps line ends and ends where it was cut", () => {
-    expect(errorBlock("one\r\ntwo\u0000\tthree", 12)).toBe("one\ntwo\tthr…");
+    expect(formatErrorBlock("one\r\ntwo\u0000\tthree", 12)).toBe("one\ntwo\tthr…");
   });
 });
 
@@ -101,9 +101,9 @@ test("if there is no room, the essence is kept and not the beginning", () => {
 test("the command that shows what is withheld outlasts every cut, but is no part of a line", () => {
   const hint = "\nWithheld, as it may come from a Secret. See: kubectl get bundle -n shop web -o yaml";
   const error = `${immutable}${hint}`;
-  expect(shortenError(error, 80)).toBe(errorLine(immutable) + hint);
-  expect(errorBlock(error, 10)).toBe(`ConfigMap…${hint}`);
-  expect(errorLine(error)).toBe(errorLine(immutable));
+  expect(shortenError(error, 80)).toBe(summarizeError(immutable) + hint);
+  expect(formatErrorBlock(error, 10)).toBe(`ConfigMap…${hint}`);
+  expect(summarizeError(error)).toBe(summarizeError(immutable));
 });
 
 describe("an error that names a field", () => {
@@ -119,11 +119,11 @@ describe("an error that names a field", () => {
     [limit, 90, 'pay: …resources.requests: "2Gi": must be less than or equal to memory limit of 1Gi'],
     [limit, 70, 'pay: …resources.requests: "2Gi": must be … to memory limit of 1Gi'],
   ])("%#", (error, max, shown) => {
-    expect(cutToCause(error, max)).toBe(shown);
+    expect(truncateError(error, max)).toBe(shown);
   });
 
   test("loses Kubernetes' examples and regular expression", () => {
-    expect(errorLine(`${label("x y")} (e.g. 'MyValue',  or '12345', regex used for validation is '([a-z])?')`)).toBe(
+    expect(summarizeError(`${label("x y")} (e.g. 'MyValue',  or '12345', regex used for validation is '([a-z])?')`)).toBe(
       label("x y"),
     );
   });

@@ -1,10 +1,10 @@
-import { splitHint } from "../../fleet/errors/read-error.ts";
+import { splitKubectlHint } from "../../fleet/errors/read-error.ts";
 import { limits } from "../../limits.ts";
-import { cut } from "../../text/cut.ts";
-import { oneLine, printable } from "../../text/one-line.ts";
-import { cutToCause } from "./cut-to-cause.ts";
-import { betweenErrors, joinedErrors } from "../../fleet/errors/joined-errors.ts";
-import { listedErrors } from "./listed-errors.ts";
+import { truncate } from "../../text/truncate.ts";
+import { toOneLine, toPrintable } from "../../text/one-line.ts";
+import { truncateError } from "./truncate-error.ts";
+import { errorSeparator, splitJoinedErrors } from "../../fleet/errors/joined-errors.ts";
+import { splitListedErrors } from "./listed-errors.ts";
 
 /** Go wraps errors as `action: cause: cause`. These patterns match actions that mean nothing to a user of Fleet. */
 const wrappers = [
@@ -32,39 +32,39 @@ const wrappers = [
  * returns one printable line, or "" for an empty message. The patterns come from real Fleets (test/recordings). Text that is not
  * recognised stays unchanged.
  */
-export function errorLine(message: string): string {
-  const own = lastLogLine(splitHint(message)[0].slice(0, 2 * limits.conditionMessageMax));
-  const joined = joinedErrors(own);
-  if (joined === null) return causeOf(own);
+export function summarizeError(message: string): string {
+  const own = extractLastLogError(splitKubectlHint(message)[0].slice(0, 2 * limits.conditionMessageMax));
+  const joined = splitJoinedErrors(own);
+  if (joined === null) return extractCause(own);
   return joined
-    .map(({ place, error }) => (place === "" ? causeOf(error) : `${oneLine(place)}: ${causeOf(error)}`))
-    .join(betweenErrors);
+    .map(({ location, error }) => (location === "" ? extractCause(error) : `${toOneLine(location)}: ${extractCause(error)}`))
+    .join(errorSeparator);
 }
 
 /** Shortens each error of a list separately, so that no pattern matches from one error's field to the next error's cause. */
-function causeOf(error: string): string {
-  return listedErrors(withoutAdvice(error))
-    .map((it) => rephrase(shortFetchError(unwrap(it))))
-    .join(betweenErrors);
+function extractCause(error: string): string {
+  return splitListedErrors(stripAdvice(error))
+    .map((it) => rephrase(shortenFetchError(unwrap(it))))
+    .join(errorSeparator);
 }
 
 /**
  * The whole message for a fenced block, with line ends, in at most `max` code points. The hint at its end, a command that shows
  * the withheld text, does not count towards `max`.
  */
-export function errorBlock(message: string, max: number = limits.conditionMessageMax): string {
-  const [error, hint] = splitHint(message);
-  return cut(printable(error.slice(0, 4 * max)).trim(), max) + printable(hint);
+export function formatErrorBlock(message: string, max: number = limits.conditionMessageMax): string {
+  const [error, hint] = splitKubectlHint(message);
+  return truncate(toPrintable(error.slice(0, 4 * max)).trim(), max) + toPrintable(hint);
 }
 
-/** Returns the whole error message if it fits, else only its cause (`errorLine`). `max` counts as in `errorBlock`. */
+/** Returns the whole error message if it fits, else only its cause (`summarizeError`). `max` counts as in `formatErrorBlock`. */
 export function shortenError(message: string, max: number): string {
-  const [error, hint] = splitHint(message);
-  return error.length <= max ? message : cutToCause(errorLine(error), max) + hint;
+  const [error, hint] = splitKubectlHint(message);
+  return error.length <= max ? message : truncateError(summarizeError(error), max) + hint;
 }
 
 /** Takes the text of the last error line from a Job's log (`time="…" level=fatal msg="…"`): that error ended the Job. */
-function lastLogLine(message: string): string {
+function extractLastLogError(message: string): string {
   const texts = [...message.matchAll(/\blevel=(?:fatal|error) msg=("(?:[^"\\]|\\.)*"|\S+)/g)];
   const text = texts.at(-1)?.[1];
   if (text === undefined) return message;
@@ -77,7 +77,7 @@ function lastLogLine(message: string): string {
 }
 
 /** kubectl's libraries add advice in a line of its own. */
-function withoutAdvice(message: string): string {
+function stripAdvice(message: string): string {
   return message.replaceAll(/\n(ensure CRDs are installed first|if you choose to ignore these errors.*)/g, "");
 }
 
@@ -101,7 +101,7 @@ const fetchSteps =
  * Reduces the error of a chart's download to what was fetched, and why that failed. If Helm cannot get the index of a dependency's
  * repository, it goes on, and then only misses a file of its cache.
  */
-function shortFetchError(line: string): string {
+function shortenFetchError(line: string): string {
   if (/^(?:downloading OCI chart|retrieving file) from /.test(line)) return line.replaceAll(fetchSteps, "");
   return line.replace(/no cached repository for helm-manager-.*/, "the index of a chart repository could not be fetched");
 }
@@ -122,11 +122,11 @@ function rephrase(line: string): string {
       .replace(/ReplicaSet "[^"]*" has timed out progressing, /, "new Pods are not ready, ")
       .replace(/(targeting error: cluster \S+) in namespace \S+: (?:failed to render helm values template: )?/, "$1: ")
       .replace(/template: values:\d+:\d+: executing "values" at <[^>]*>: /, "")
-      .replace(/^.*no bundles matching labels (.*) in namespace.*/, (_, labels: string) => missingBundle(labels))
+      .replace(/^.*no bundles matching labels (.*) in namespace.*/, (_, labels: string) => describeMissingBundle(labels))
       // A long list of dependencies loses their states, so that their names survive a cut.
       .replace(
         /^(?=.{200})waiting for dependent bundle\(s\) .*/,
-        (it) => `dependent bundle(s) are not ready: [${dependenciesIn(it).join(" ")}]`,
+        (it) => `dependent bundle(s) are not ready: [${parseDependencyNames(it).join(" ")}]`,
       )
       .replace(/Pending termination: (?:\d+|\[withheld\])/, "new Pods are not ready")
       .replace(/^Get "([^"?]*)[^"]*": dial tcp \S+: /, "$1: ")
@@ -137,12 +137,12 @@ function rephrase(line: string): string {
   );
 }
 
-function missingBundle(labels: string): string {
+function describeMissingBundle(labels: string): string {
   return `dependsOn: bundle ${/bundle-name=([^,]+)/.exec(labels)?.[1] ?? `with labels ${labels}`} does not exist on the cluster`;
 }
 
 /** The bundles that a wait names: as `[db queue]` up to Fleet 0.16.1, and later as `db (state: NotReady, accepted: Ready); …`. */
-export function dependenciesIn(message: string): readonly string[] {
+export function parseDependencyNames(message: string): readonly string[] {
   const listed = /not ready: \[([^\]]+)\]/.exec(message)?.[1]?.split(" ");
   return listed ?? [...message.matchAll(/(?<=[:;] )[-a-z0-9.]+(?= \(state: )/g)].map(([name]) => name);
 }

@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { cutToCause } from "./cut-to-cause.ts";
-import { errorLine, shortenError } from "./error-text.ts";
-import { sampleMessage } from "../sample-message.ts";
-import { statusDescription } from "../status/status-description.ts";
+import { truncateError } from "./truncate-error.ts";
+import { summarizeError, shortenError } from "./error-text.ts";
+import { createSampleMessage } from "../sample-message.ts";
+import { buildCommitStatus } from "../status/status-description.ts";
 
 // The texts follow the source of rancher/fleet's pull requests 5446 and 5549. No real Fleet made them.
 
@@ -25,12 +25,12 @@ test.each([
   ["db: failed to process bundle: git exited with 128\nfatal: no such ref", "db: git exited with 128 fatal: no such ref"],
   ["remote: Not found\nfatal: no such repository", "remote: Not found fatal: no such repository"],
 ])("the errors of a Job each keep their folder: %#", (text, line) => {
-  expect(errorLine(text)).toBe(line);
+  expect(summarizeError(text)).toBe(line);
 });
 
 test("a status has the first cause whole, and names the other folder", () => {
   const failure = { kind: "job", message: `${cart}\n${web}`, clusters: [] } as const;
-  expect(statusDescription(sampleMessage("GitRepoFailed", { rollout: { failure } })).description).toBe(
+  expect(buildCommitStatus(createSampleMessage("GitRepoFailed", { rollout: { failure } })).description).toBe(
     `Fleet could not apply this commit: ${cartLine} • apps/web: …`,
   );
 });
@@ -40,7 +40,7 @@ test("no cut, and no cut of a cut, puts a cause behind another folder", () => {
   fc.assert(
     fc.property(lengths, fc.integer({ min: 40, max: 400 }), (counts, max) => {
       const text = counts.map((count, index) => unreadable(`apps/${index}`, `cause ${index} `.repeat(count + 1))).join("\n");
-      const shown = cutToCause(errorLine(shortenError(text, 400)), max);
+      const shown = truncateError(summarizeError(shortenError(text, 400)), max);
       expect(shown.length).toBeLessThanOrEqual(max);
       expect(shown).toMatch(/^apps\/0: /);
       for (const part of shown.split(" • ")) expect(new Set(part.match(/\d/g)).size).toBeLessThanOrEqual(1);
@@ -54,7 +54,7 @@ test.each([[["infra-postgres"]], [["infra-postgres", "infra-queue", "infra-cache
     const list = names.map((it) => `${it} (state: NotReady, accepted: Ready, Modified)`).join("; ");
     const message = shortenError(`waiting for dependent bundle(s) to reach an accepted state: ${list}`, 200);
     const waitingFor = [{ code: "DependencyWait", bundle: "shop-web", cluster: "c1", message, sinceMs: 0 }] as const;
-    const { description } = statusDescription(sampleMessage("GitRepoDeploying", { rollout: { waitingFor } }));
+    const { description } = buildCommitStatus(createSampleMessage("GitRepoDeploying", { rollout: { waitingFor } }));
     expect(description).toContain(`waiting for ${names.join(", ")}`);
   },
 );

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { safeText } from "../../fleet/errors/read-error.ts";
-import { cutToCause } from "./cut-to-cause.ts";
-import { errorLine, shortenError } from "./error-text.ts";
+import { sanitizeError } from "../../fleet/errors/read-error.ts";
+import { truncateError } from "./truncate-error.ts";
+import { summarizeError, shortenError } from "./error-text.ts";
 
 /** A real Fleet 0.16.1 gave this error for a changed selector. The others are made up. */
 const selector =
@@ -19,13 +19,13 @@ const unrooted = (value: string) =>
   `StorageClass.storage.k8s.io "disk" is invalid: [metadata.labels: Invalid value: ${value}: zorp, provisioner: Invalid value: "hunter2": field is immutable]`;
 
 test("each refused field keeps its own cause", () => {
-  expect(errorLine(safeText(selector, false))).toBe(
+  expect(summarizeError(sanitizeError(selector, false))).toBe(
     'Deployment.apps "cart": spec.template.metadata.labels: `selector` does not match template `labels` • spec.selector: field is immutable',
   );
 });
 
 test.each(objects)("each refused object keeps its own cause: %#", (error) => {
-  expect(errorLine(error)).toBe(`${errorLine(replicas)} • ${errorLine(address)}`);
+  expect(summarizeError(error)).toBe(`${summarizeError(replicas)} • ${summarizeError(address)}`);
 });
 
 test.each([
@@ -37,20 +37,20 @@ test.each([
   ["[a: Required value, b: Forbidden: not in [x y]]", "a: Required value • b: not in [x y]"],
   ["[a: Required value, b: Forbidden: [withheld]", "a: Required value • b: [withheld]"],
 ])("a value or a rule stays whole: %s", (fields, line) => {
-  expect(errorLine(`Job "j" is invalid: ${fields}`)).toBe(`Job "j": ${line}`);
+  expect(summarizeError(`Job "j" is invalid: ${fields}`)).toBe(`Job "j": ${line}`);
 });
 
 describe.each([false, true])("with values withheld: %s", (isGuarded) => {
   test.each([selector, ...objects, unrooted("hunter2"), unrooted('"hunter2"')])("no cut mixes two errors: %#", (error) => {
-    const text = safeText(error, isGuarded);
-    const line = errorLine(text);
+    const text = sanitizeError(error, isGuarded);
+    const line = summarizeError(text);
     expect(line).toMatch(/ • .*field is immutable$/);
-    expect(errorLine(line)).toBe(line);
-    expect(safeText(text, isGuarded)).toBe(text);
+    expect(summarizeError(line)).toBe(line);
+    expect(sanitizeError(text, isGuarded)).toBe(text);
     expect(text).not.toMatch(isGuarded ? /carts|hunter2/ : /carts/);
     for (let max = 1; max <= text.length; max += 1)
       for (const stored of [text, shortenError(text, max), shortenError(text, max + 30)]) {
-        const shown = cutToCause(errorLine(stored), max);
+        const shown = truncateError(summarizeError(stored), max);
         expect(shown.length).toBeLessThanOrEqual(max);
         expect(shown.split(" • ")[0]).not.toMatch(/table|spec\.selector|clusterIP|provisioner/);
       }
@@ -60,16 +60,20 @@ describe.each([false, true])("with values withheld: %s", (isGuarded) => {
 test("each unknown kind keeps its own version", () => {
   const missing = (kind: string) =>
     `resource mapping not found for name: "x" namespace: "" from "": no matches for kind "${kind}" in version "v1"\nensure CRDs are installed first`;
-  expect(errorLine(`unable to build kubernetes objects from release manifest: [${missing("A")}, ${missing("B")}]`)).toBe(
+  expect(summarizeError(`unable to build kubernetes objects from release manifest: [${missing("A")}, ${missing("B")}]`)).toBe(
     'no matches for kind "A" in version "v1" • no matches for kind "B" in version "v1"',
   );
 });
 
 test("errors that are joined in an unknown way both stay in the line", () => {
-  expect(errorLine(`${replicas}; ${address}`)).toMatch(/spec\.replicas: -1: must be .* spec\.clusterIP: field is immutable$/);
+  expect(summarizeError(`${replicas}; ${address}`)).toMatch(
+    /spec\.replicas: -1: must be .* spec\.clusterIP: field is immutable$/,
+  );
 });
 
 test("a cut names a field only once", () => {
   const label = (value: string) => `metadata.labels: Invalid value: "${value}": must be ${"very ".repeat(30)}plain`;
-  expect(cutToCause(errorLine(`Job "j" is invalid: [${label("a b")}, ${label("c d")}]`), 100)).toMatch(/"a b": must be .*… • …$/);
+  expect(truncateError(summarizeError(`Job "j" is invalid: [${label("a b")}, ${label("c d")}]`), 100)).toMatch(
+    /"a b": must be .*… • …$/,
+  );
 });

@@ -1,6 +1,6 @@
-import { beforeNextField } from "../../fleet/errors/known-forms.ts";
-import { oneLine } from "../../text/one-line.ts";
-import { betweenErrors } from "../../fleet/errors/joined-errors.ts";
+import { beforeNextField } from "../../fleet/errors/safe-patterns.ts";
+import { toOneLine } from "../../text/one-line.ts";
+import { errorSeparator } from "../../fleet/errors/joined-errors.ts";
 
 const { raw } = String;
 
@@ -15,17 +15,17 @@ const manifestStart = raw`resource mapping not found |unable to recognize "|erro
 const outsideQuotes = (separator: string) => new RegExp(raw`"(?:[^"\\\n]|\\.){0,2000}"|(${separator})`, "g");
 
 // An error that was shortened to be stored is read again, so Signalman's own separator counts too.
-const betweenObjects = outsideQuotes(raw`${betweenErrors}|\n\t\* |(?: && |\n)(?=${objectStart})`);
+const betweenObjects = outsideQuotes(raw`${errorSeparator}|\n\t\* |(?: && |\n)(?=${objectStart})`);
 const betweenItems = outsideQuotes(`${beforeNextField.source}|, (?=${manifestStart})`);
 const listStart = new RegExp(raw`(?<= is invalid: )\[(?!withheld\])|\[(?=${manifestStart})`);
 
 /** Splits the error of one release into a line for each object that Helm lists, and each field that Kubernetes lists. */
-export function listedErrors(error: string): readonly string[] {
+export function splitListedErrors(error: string): readonly string[] {
   // The first item of a list stays with the words that lead to it.
-  return split(error.replace(":\n\t* ", ": "), betweenObjects).flatMap((it) => itemsOf(oneLine(it)));
+  return split(error.replace(":\n\t* ", ": "), betweenObjects).flatMap((it) => splitListItems(toOneLine(it)));
 }
 
-function itemsOf(line: string): readonly string[] {
+function splitListItems(line: string): readonly string[] {
   const start = line.search(listStart);
   if (start < 0) return [line];
   // The list's closing bracket may have been withheld or cut off. A final "]" then belongs to an item, and must stay.

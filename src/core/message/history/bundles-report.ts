@@ -3,7 +3,7 @@ import type { Version } from "../../fleet/version.ts";
 import type { PullRequest } from "../../git/relation.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
-import type { PlacedCluster } from "./placement.ts";
+import type { HistoryCluster } from "./placement.ts";
 
 /** A target's bundles, as reported to a history. The report is not stored with a waiting message: it would fill the Delivery. */
 export interface BundlesReport {
@@ -11,23 +11,23 @@ export interface BundlesReport {
   readonly text: string | undefined;
   /** The number of the GitRepo's bundles on all targets. Absent until Fleet has written the commit's Bundles. */
   readonly count: number | undefined;
-  /** See `Ledger.isDivided`. */
+  /** See `Ledger.hasHadSeveralBundles`. */
   readonly isDivided?: true | undefined;
   /** See `TargetBundles.isSettled`. */
   readonly isSettled: boolean;
   /** True if clusters read different files of a bundle, so that new ids prove no change. */
   readonly hasVariants: boolean;
-  readonly whole: Content;
-  readonly each: readonly BundleReport[];
+  readonly whole: DesiredContent;
+  readonly bundles: readonly BundleReport[];
   readonly leaving: ReadonlySet<string>;
   /** The landings that are open or have a new state, oldest first. A push has the number 0. */
   readonly landings: readonly (PullRequest &
     Pick<Entry, "impact" | "state" | "bundles" | "isShared"> & { readonly copiedAs?: string | undefined })[];
-  readonly edits: readonly Edit[];
+  readonly edits: readonly LandingEdit[];
 }
 
 /** What the clusters of a target should run, either of one bundle or of all bundles. */
-export interface Content {
+export interface DesiredContent {
   /** `BundleFacts.revision`, a colon, and the digest. Absent while Fleet has not shown it. */
   readonly stamp?: string | undefined;
   /** Set if Helm values from git differ between clusters, and so may hide a version. */
@@ -51,13 +51,13 @@ export interface BundleNames {
   readonly releaseNamespace?: string | undefined;
   /** See `BundleRecord.isConfiguration`. */
   readonly isConfiguration?: true | undefined;
-  /** See `AppsOn.partOf`. Absent if an earlier version wrote the history. */
+  /** See `AppResolver.getOwnName`. Absent if an earlier version wrote the history. */
   readonly app?: AppName | undefined;
 }
 
 export type FailureVerdict = Pick<Rollout, "failure" | "clusters">;
 
-export interface BundleReport extends Content {
+export interface BundleReport extends DesiredContent {
   readonly names: BundleNames;
   readonly versions: readonly Version[] | undefined;
   /** The verdict on this bundle alone. */
@@ -69,18 +69,18 @@ export interface BundleReport extends Content {
   readonly followsChild?: true | undefined;
   /** See `TargetBundle.isSkipped`. */
   readonly isSkipped?: boolean;
-  /** See `TargetBundle.runsWellMeanwhile`. */
+  /** See `TargetBundle.isStillHealthy`. */
   readonly runsWellMeanwhile?: boolean;
   /** See `BundleFacts.revision`. */
   readonly revision?: string;
   /** True if the bundle shows a problem that is not a failure yet. */
   readonly isUnready: boolean;
   /** The bundle's clusters. Absent if the bundle is on all clusters of the target, and no cluster is behind. */
-  readonly clusters: readonly PlacedCluster[] | undefined;
+  readonly clusters: readonly HistoryCluster[] | undefined;
 }
 
 /** What has become of the lines of a landing that ran. */
-export interface Edit {
+export interface LandingEdit {
   /** Identifies the landing. See `idOf` in core/pull-requests/ledger.ts. */
   readonly id: string;
   /** The later landing that changed the lines; "" if all lines are still there. */

@@ -1,12 +1,12 @@
 import { hash } from "node:crypto";
-import { type Labelled, stageLabelsOf } from "../../app/labels.ts";
+import { type Labelled, readStageLabels } from "../../app/labels.ts";
 import type { AppName } from "../../fleet/record.ts";
 import type { ClusterVerdict } from "../../verdict/clusters/count-clusters.ts";
 
 /** A cluster takes about 80 bytes, so this many keep a history far below etcd's size limit. */
 const clustersMax = 2_000;
 
-export interface PlacedCluster {
+export interface HistoryCluster {
   /** The name shown to people. */
   readonly name: string;
   /** NAMESPACE/NAME of Fleet's Cluster. Absent if that is `name` in the GitRepo's namespace. */
@@ -16,10 +16,10 @@ export interface PlacedCluster {
 }
 
 /** The clusters of a target, sorted by name. */
-export function placedClusters(
+export function listHistoryClusters(
   verdicts: readonly Omit<ClusterVerdict, "reasons">[],
   namespace: string,
-): readonly PlacedCluster[] {
+): readonly HistoryCluster[] {
   return verdicts
     .toSorted((one, other) => ((one.name === other.name ? one.key < other.key : one.name < other.name) ? -1 : 1))
     .slice(0, clustersMax)
@@ -34,12 +34,12 @@ export function placedClusters(
  * Three short hashes that show whether a history needs an update: of the GitRepo's stage labels and app, of the names of the
  * clusters, and of the clusters that are behind.
  */
-export function placementTexts(
+export function hashPlacement(
   gitRepo: Labelled & { readonly app?: AppName | undefined },
-  clusters: readonly PlacedCluster[] = [],
+  clusters: readonly HistoryCluster[] = [],
 ): string[] {
   const parts = [
-    [stageLabelsOf(gitRepo), gitRepo.app],
+    [readStageLabels(gitRepo), gitRepo.app],
     clusters.map((it) => [it.name, it.key]),
     clusters.filter((it) => it.isBehind),
   ];

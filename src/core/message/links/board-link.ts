@@ -1,8 +1,8 @@
-import { linkTarget } from "../../text/escape-markdown.ts";
+import { toMarkdownUrl } from "../../text/escape-markdown.ts";
 import type { Message } from "../message.ts";
 import type { Rule } from "../../notification/rule.ts";
 
-interface Place {
+interface BoardPage {
   /** `namespace/name`. */
   readonly gitRepo: string;
   /** The Bundle of one app. Without it, the place is the whole GitRepo. */
@@ -12,30 +12,30 @@ interface Place {
   readonly commit?: string;
 }
 
-/** The address of a place on the board, or without `place` of the board itself. "" if the board does not show the GitRepo. */
-export function boardLink({ boardUrl }: { readonly boardUrl?: string | undefined }, place?: Place): string {
+/** The address of a place on the board, or without `page` of the board itself. "" if the board does not show the GitRepo. */
+export function buildBoardLink({ boardUrl }: { readonly boardUrl?: string | undefined }, page?: BoardPage): string {
   if (boardUrl === undefined) return "";
   const url = new URL(boardUrl);
   url.pathname = url.pathname.replace(/\/*$/, "/");
-  const query = { app: place?.gitRepo, bundle: place?.bundle, target: place?.commit && place.target, commit: place?.commit };
+  const query = { app: page?.gitRepo, bundle: page?.bundle, target: page?.commit && page.target, commit: page?.commit };
   for (const [name, value] of Object.entries(query)) if (value) url.searchParams.set(name, value);
-  return linkTarget(url);
+  return toMarkdownUrl(url);
 }
 
 /**
  * The page of a message's app, or of its GitRepo if the message is not about exactly one app. The chart's alerts have the same
  * address (deploy/chart/templates/app-alerts.yaml).
  */
-export function appLink(message: Message): string {
-  const { gitRepo, appNews, bundle, rollout, joined } = message;
+export function buildAppLink(message: Message): string {
+  const { gitRepo, appUpdate, bundle, rollout, joined } = message;
   if (gitRepo.name === "") return "";
   // A group of GitRepos has no page of its own.
-  if (rollout.gitRepos !== undefined || (joined?.gitRepoCount ?? 1) > 1) return boardLink(message);
-  const only = appNews?.count === 1 ? appNews.listed[0]?.bundle : bundle?.name;
-  return boardLink(message, { gitRepo: `${gitRepo.namespace}/${gitRepo.name}`, bundle: only });
+  if (rollout.gitRepos !== undefined || (joined?.gitRepoCount ?? 1) > 1) return buildBoardLink(message);
+  const only = appUpdate?.count === 1 ? appUpdate.listed[0]?.bundle : bundle?.name;
+  return buildBoardLink(message, { gitRepo: `${gitRepo.namespace}/${gitRepo.name}`, bundle: only });
 }
 
 /** Gives a message the board's address, for the moment in which it is sent. */
-export function withBoardOf({ boardUrl }: Pick<Rule, "boardUrl">, message: Message): Message {
+export function setBoardUrl({ boardUrl }: Pick<Rule, "boardUrl">, message: Message): Message {
   return boardUrl === undefined ? message : { ...message, boardUrl };
 }

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { clusterNotification, gitRepo, notification } from "../../../../test/modules/notifications/make-notification.ts";
-import { ownSite } from "../../destination/hosts/github-site.ts";
+import { getOwnGitHubUrls } from "../../destination/hosts/github-urls.ts";
 import { resolveRules } from "../../notification/resolving/resolve.ts";
 import type { Notification } from "../../notification/schema/notification.ts";
-import { commitUrls, withPagesOf } from "./commit-urls.ts";
-import { sampleMessage } from "../sample-message.ts";
+import { buildCommitUrls, setHostPages } from "./commit-urls.ts";
+import { createSampleMessage } from "../sample-message.ts";
 
-const ready = sampleMessage("GitRepoReady");
+const ready = createSampleMessage("GitRepoReady");
 const [newer, older] = [ready.commit, ready.lastDeployedCommit ?? ""];
 const chat = "name: chat, webhook: { url: 'https://hooks.example.com/x' }";
 const statusOn = (host: string, fields: string) =>
@@ -19,11 +19,11 @@ const statusOn = (host: string, fields: string) =>
 
 /** The links that the webhook "chat" gets. */
 function linksOf(repo: string, notifications: readonly Notification[], namespace = "fleet-default") {
-  const own = ownSite({ gheHost: "ghes.example.com", gitHubApiUrl: "", gheSshHost: "ssh.example.com" });
-  const { rules } = resolveRules(notifications, { ownSite: own }).rulesOf({ ...gitRepo(), namespace, repo });
+  const own = getOwnGitHubUrls({ gheHost: "ghes.example.com", gitHubApiUrl: "", gheSshHost: "ssh.example.com" });
+  const { rules } = resolveRules(notifications, { ownUrls: own }).getRules({ ...gitRepo(), namespace, repo });
   const rule = rules.find((it) => it.destination === "chat");
   expect(rule).toBeDefined();
-  return commitUrls(withPagesOf(rule ?? null, { ...ready, gitRepo: { ...ready.gitRepo, repo } }));
+  return buildCommitUrls(setHostPages(rule ?? null, { ...ready, gitRepo: { ...ready.gitRepo, repo } }));
 }
 
 test.each([
@@ -75,7 +75,7 @@ test("a tenant's account does not choose the links of a final destination", () =
 });
 
 test("a rollback links to what it takes back, from its beginning to its end", () => {
-  const beginning = sampleMessage("GitRepoDeploying", { commit: older, lastDeployedCommit: newer, rolledBackFrom: newer });
-  for (const message of [beginning, sampleMessage("GitRepoRolledBack")])
-    expect(commitUrls(message).compareUrl).toBe(`https://github.com/acme/shop/compare/${older}...${newer}`);
+  const beginning = createSampleMessage("GitRepoDeploying", { commit: older, lastDeployedCommit: newer, rolledBackFrom: newer });
+  for (const message of [beginning, createSampleMessage("GitRepoRolledBack")])
+    expect(buildCommitUrls(message).compareUrl).toBe(`https://github.com/acme/shop/compare/${older}...${newer}`);
 });

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { writeCauseFirst } from "./cause-first.ts";
+import { formatCauseFirst } from "./cause-first.ts";
 import type { Sentence } from "./sentence.ts";
 
 const crash = { workload: { name: "cart", isCrashing: true }, text: "exit code 1", seenOn: "prod1" };
-const ofOne = { opening: "1/1 clusters failed", plainOpening: "", names: ["prod1"], cause: crash };
-const ofTwo = { opening: "2/40 clusters failed", plainOpening: "2 of 40 clusters", names: ["prod1", "prod7"] };
+const ofOne = { prefix: "1/1 clusters failed", plainPrefix: "", names: ["prod1"], cause: crash };
+const ofTwo = { prefix: "2/40 clusters failed", plainPrefix: "2 of 40 clusters", names: ["prod1", "prod7"] };
 
 test.each<[string, Sentence, string[]]>([
   ["cart crashes: exit code 1 (on prod1)", ofOne, []],
@@ -12,20 +12,20 @@ test.each<[string, Sentence, string[]]>([
   ["cart crashes: exit code 1 (2 of 40 clusters: seen on prod1, also on prod7)", { ...ofTwo, cause: crash }, []],
   ["no quota (2 of 40 clusters: prod1, prod7)", { ...ofTwo, cause: { text: "no quota" } }, []],
   ["no quota (2 of 40 clusters)", { ...ofTwo, cause: { text: "no quota" } }, ["prod1", "prod7"]],
-  ["no quota (on a, b, c and 6 more)", { opening: "", names: ["a", "b", "c"], count: 9, cause: { text: "no quota" } }, []],
-  ["0/3 clusters ready, 3 paused", { opening: "0/3 clusters ready, 3 paused" }, []],
-  ["Not ready on prod1", { opening: "0/1 clusters ready, 1 updating", plainOpening: "", names: ["prod1"] }, []],
+  ["no quota (on a, b, c and 6 more)", { prefix: "", names: ["a", "b", "c"], count: 9, cause: { text: "no quota" } }, []],
+  ["0/3 clusters ready, 3 paused", { prefix: "0/3 clusters ready, 3 paused" }, []],
+  ["Not ready on prod1", { prefix: "0/1 clusters ready, 1 updating", plainPrefix: "", names: ["prod1"] }, []],
   [
     "Fleet could not apply this commit: no such path",
-    { opening: "Fleet could not apply this commit", isOpeningCause: true, cause: { text: "no such path" } },
+    { prefix: "Fleet could not apply this commit", isPrefixCause: true, cause: { text: "no such path" } },
     [],
   ],
 ])("%s", (text, sentence, said) => {
-  expect(writeCauseFirst(sentence, 300, said)).toBe(text);
+  expect(formatCauseFirst(sentence, 300, said)).toBe(text);
 });
 
 test("a long cause is cut, and keeps its clusters", () => {
-  const text = writeCauseFirst({ ...ofTwo, cause: { text: "word ".repeat(100) } }, 100);
+  const text = formatCauseFirst({ ...ofTwo, cause: { text: "word ".repeat(100) } }, 100);
   expect(text.length).toBeLessThanOrEqual(100);
   expect(text).toMatch(/….* \(2 of 40 clusters: prod1, prod7\)$/);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { causeAbout, causeText } from "./cause-text.ts";
-import { readCause } from "../../released/cause.ts";
+import { applyAppNamesToCause, formatCause } from "./cause-text.ts";
+import { parseCause } from "../../released/cause.ts";
 
 const [cart, pay] = ["cart", "pay"].map((name) => ({ name, bundle: `house-apps-${name}` }));
 const otherNameOf = (bundle: string) => (bundle === "house-apps-db" ? "db" : undefined);
@@ -18,13 +18,13 @@ test.each([
     'Deployment shop/house-apps-cart: secret "house-apps-cart" not found',
   ],
 ])("below a line about cart, %j reads %j", (cause, text) => {
-  expect(causeText(causeAbout(readCause(cause), { listed: [cart!] }, otherNameOf))).toBe(text);
+  expect(formatCause(applyAppNamesToCause(parseCause(cause), { listed: [cart!] }, otherNameOf))).toBe(text);
 });
 
 test("among several apps, a cause says whose it is", () => {
   const cause = "house-apps-cart: new Pods are not ready";
   const texts = [{ listed: [cart!, pay!] }, { listed: [cart!], more: 4 }].map((it) =>
-    causeText(causeAbout(readCause(cause), it)),
+    formatCause(applyAppNamesToCause(parseCause(cause), it)),
   );
   expect(texts).toEqual(["cart: new Pods are not ready", "cart: new Pods are not ready"]);
 });

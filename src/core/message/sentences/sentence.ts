@@ -1,26 +1,26 @@
 import { limits } from "../../limits.ts";
-import { cut, lengthOf } from "../../text/cut.ts";
-import { cutToCause } from "../errors/cut-to-cause.ts";
-import { listNames } from "./names.ts";
-import { type Cause, readCause, storeCause } from "../../released/cause.ts";
-import { type SaidApps, causeAbout, causeText, unseen } from "./cause-text.ts";
-import type { OwnWait } from "../../pull-requests/entry-state.ts";
+import { truncate, countCodePoints } from "../../text/truncate.ts";
+import { truncateError } from "../errors/truncate-error.ts";
+import { formatNameList } from "./names.ts";
+import { type Cause, parseCause, serializeCause } from "../../released/cause.ts";
+import { type MentionedApps, applyAppNamesToCause, formatCause, stripSeenOn } from "./cause-text.ts";
+import type { EntryWait } from "../../pull-requests/entry-state.ts";
 
 /** The code points that a description reserves for an error. Names are dropped before the error gets less. */
 const errorInDescriptionMin = 80;
 
 /** A sentence of three parts: `opening: names: cause`. Names and cause are shortened before the opening. */
 export interface Sentence {
-  readonly opening: string;
+  readonly prefix: string;
   /**
    * Replaces `opening` below a line that has named the app and its place, where a count of one cluster, or of all, says nothing.
    * It is "" if the names and the cause say all.
    */
-  readonly plainOpening?: string | undefined;
-  /** What `opening` says beyond `plainOpening`, and must not be lost: since when an older failure lasts. */
+  readonly plainPrefix?: string | undefined;
+  /** What `opening` says beyond `plainPrefix`, and must not be lost: since when an older failure lasts. */
   readonly remark?: string | undefined;
   /** Set if the opening is itself the start of the cause, as for a Job that has failed. */
-  readonly isOpeningCause?: true;
+  readonly isPrefixCause?: true;
   readonly names?: readonly string[];
   /** The total number, if `names` is incomplete. */
   readonly count?: number;
@@ -32,43 +32,49 @@ export interface Sentence {
  * the last name. A name is shown only if the cause keeps `errorInDescriptionMin` code points. A Pod's cause is never cut for
  * the sake of a name, and says where it was seen only if there are other clusters.
  */
-export function writeSentence({ opening, names = [], count = names.length, cause }: Sentence, max: number): string {
-  const reason = cause === undefined ? "" : causeText(count === 1 && cause.seenOn === names[0] ? unseen(cause) : cause);
-  const isOfPods = cause?.seenOn !== undefined;
-  if (opening === "") return cutToCause(reason, max, isOfPods);
-  let start = opening;
+export function formatSentence({ prefix, names = [], count = names.length, cause }: Sentence, max: number): string {
+  const reason = cause === undefined ? "" : formatCause(count === 1 && cause.seenOn === names[0] ? stripSeenOn(cause) : cause);
+  const isFromPods = cause?.seenOn !== undefined;
+  if (prefix === "") return truncateError(reason, max, isFromPods);
+  let start = prefix;
   for (let shown = Math.min(names.length, limits.namesInDescriptionMax); shown > 0; shown -= 1) {
-    const withNames = `${opening}: ${listNames(names, count, shown)}`;
-    const reserved = reason === "" ? 0 : Math.min(lengthOf(reason), shown > 1 || isOfPods ? max : errorInDescriptionMin) + 2;
-    if (lengthOf(withNames) + reserved > max) continue;
+    const withNames = `${prefix}: ${formatNameList(names, count, shown)}`;
+    const reserved =
+      reason === "" ? 0 : Math.min(countCodePoints(reason), shown > 1 || isFromPods ? max : errorInDescriptionMin) + 2;
+    if (countCodePoints(withNames) + reserved > max) continue;
     start = withNames;
     break;
   }
-  return cut(reason === "" ? start : `${start}: ${cutToCause(reason, Math.max(1, max - lengthOf(start) - 2), isOfPods)}`, max);
+  return truncate(
+    reason === "" ? start : `${start}: ${truncateError(reason, Math.max(1, max - countCodePoints(start) - 2), isFromPods)}`,
+    max,
+  );
 }
 
 /** The sentence for a place below a line that has named the app and its place. */
-export function plainSentence({ plainOpening, ...sentence }: Sentence): Sentence {
-  return plainOpening === undefined ? sentence : { ...sentence, opening: plainOpening };
+export function toPlainSentence({ plainPrefix, ...sentence }: Sentence): Sentence {
+  return plainPrefix === undefined ? sentence : { ...sentence, prefix: plainPrefix };
 }
 
-/** The sentence with the names of apps in its cause: see `causeAbout`. */
-export function sentenceAbout(sentence: Sentence, said: SaidApps): Sentence {
-  return said === undefined ? sentence : { ...sentence, cause: sentence.cause && causeAbout(sentence.cause, said) };
+/** The sentence with the names of apps in its cause: see `applyAppNamesToCause`. */
+export function applyAppNamesToSentence(sentence: Sentence, mentioned: MentionedApps): Sentence {
+  return mentioned === undefined
+    ? sentence
+    : { ...sentence, cause: sentence.cause && applyAppNamesToCause(sentence.cause, mentioned) };
 }
 
 /** The cause in one of Fleet's errors, or in a text that an entry has stored; undefined if there is none. */
-export function causeIn(line: string | undefined): Cause | undefined {
-  return line === undefined || line === "" ? undefined : readCause(line);
+export function parseOptionalCause(line: string | undefined): Cause | undefined {
+  return line === undefined || line === "" ? undefined : parseCause(line);
 }
 
 /** The sentence of a wait that an entry or a row has stored. */
-export function waitSentenceOf({ opening, names, count, reason }: Omit<OwnWait, "ms">): Sentence {
-  return { opening, names, count, cause: causeIn(reason) };
+export function toWaitSentence({ opening: prefix, names, count, reason }: Omit<EntryWait, "ms">): Sentence {
+  return { prefix, names, count, cause: parseOptionalCause(reason) };
 }
 
 /** A wait as an entry or a row stores it. */
-export function storedWaitOf(sentence: Sentence): Omit<OwnWait, "ms"> {
-  const { opening, names = [], count = names.length, cause } = plainSentence(sentence);
-  return { opening, names, count, reason: cause === undefined ? "" : storeCause(cause) };
+export function toStoredWait(sentence: Sentence): Omit<EntryWait, "ms"> {
+  const { prefix, names = [], count = names.length, cause } = toPlainSentence(sentence);
+  return { opening: prefix, names, count, reason: cause === undefined ? "" : serializeCause(cause) };
 }

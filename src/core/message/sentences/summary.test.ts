@@ -1,12 +1,12 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { eventTypes } from "../../notification/rule.ts";
-import { lengthOf } from "../../text/cut.ts";
-import { sampleMessage } from "../sample-message.ts";
-import { summary } from "./summary.ts";
+import { countCodePoints } from "../../text/truncate.ts";
+import { createSampleMessage } from "../sample-message.ts";
+import { formatMessageSummary } from "./summary.ts";
 
 test("every event in one line for a chat", () => {
-  expect(eventTypes.map((event) => summary(sampleMessage(event)))).toMatchInlineSnapshot(`
+  expect(eventTypes.map((event) => formatMessageSummary(createSampleMessage(event)))).toMatchInlineSnapshot(`
     [
       "fleet-default/shop: GitRepo added",
       "fleet-default/shop: GitRepo deleted",
@@ -42,9 +42,9 @@ test("every event in one line for a chat", () => {
 test("the target has brackets, a commit without changes says so, a Job that failed says why", () => {
   const job = { kind: "job" as const, message: "reading fleet.yaml: yaml: line 1: bad", clusters: [] };
   expect([
-    summary(sampleMessage("GitRepoReady", { target: "prod" })),
-    summary(sampleMessage("GitRepoReady", { rollout: { changed: false } })),
-    summary(sampleMessage("GitRepoFailed", { rollout: { failure: job } })),
+    formatMessageSummary(createSampleMessage("GitRepoReady", { target: "prod" })),
+    formatMessageSummary(createSampleMessage("GitRepoReady", { rollout: { changed: false } })),
+    formatMessageSummary(createSampleMessage("GitRepoFailed", { rollout: { failure: job } })),
   ]).toMatchInlineSnapshot(`
     [
       "fleet-default/shop (prod): 4f2a91c deployed to 40/40 clusters",
@@ -58,12 +58,12 @@ test("whatever the names and errors hold, it is one line of at most 300 code poi
   const text = fc.string({ unit: "binary", maxLength: 500 });
   fc.assert(
     fc.property(fc.constantFrom(...eventTypes), text, text, (event, name, message) => {
-      const { gitRepo } = sampleMessage(event);
+      const { gitRepo } = createSampleMessage(event);
       const failure = { kind: "cluster" as const, message, clusters: [{ cluster: name, bundle: name, message }] };
-      const line = summary(
-        sampleMessage(event, { target: name, gitRepo: { ...gitRepo, name, namespace: name }, rollout: { failure } }),
+      const line = formatMessageSummary(
+        createSampleMessage(event, { target: name, gitRepo: { ...gitRepo, name, namespace: name }, rollout: { failure } }),
       );
-      expect(lengthOf(line)).toBeLessThanOrEqual(300);
+      expect(countCodePoints(line)).toBeLessThanOrEqual(300);
       expect(line).not.toMatch(/[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/u);
     }),
   );
@@ -74,5 +74,7 @@ test.each([
   [0, "on c1, its agent has never checked in"],
 ])("a long wait for several clusters says whose check-in it names", (checkinMs, words) => {
   const waitingFor = [{ code: "WaitApplied", bundle: "shop-web", cluster: "c1", message: "", sinceMs: 0, checkinMs }] as const;
-  expect(summary(sampleMessage("GitRepoWaiting", { rollout: { waitingFor } }))).toContain(`2 offline: c7, c9: ${words}`);
+  expect(formatMessageSummary(createSampleMessage("GitRepoWaiting", { rollout: { waitingFor } }))).toContain(
+    `2 offline: c7, c9: ${words}`,
+  );
 });

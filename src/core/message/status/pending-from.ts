@@ -8,7 +8,7 @@ export const pendingAfterMs = 30_000;
  * The time from which a commit is shown as pending, in milliseconds since the epoch: at once (-Infinity) if it changes something,
  * never (Infinity) if it changes nothing and its outcome is near, and otherwise after a delay.
  */
-export function pendingFromMs(
+export function getPendingFromMs(
   rollout: Pick<MessageRollout, "changed" | "applied" | "confirming" | "waitingFor" | "startedMs">,
 ): number {
   if (rollout.changed) return -Infinity;

@@ -1,17 +1,17 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { lengthOf } from "../../text/cut.ts";
+import { countCodePoints } from "../../text/truncate.ts";
 import type { ReasonCode } from "../../verdict/reasons/reason-codes.ts";
 import type { Reason } from "../../verdict/rollout.ts";
 import type { CommitResult } from "../message.ts";
-import { type SampleChanges, sampleMessage } from "../sample-message.ts";
-import { resultDescription, statusDescription } from "./status-description.ts";
+import { type SampleOverrides, createSampleMessage } from "../sample-message.ts";
+import { buildResultStatus, buildCommitStatus } from "./status-description.ts";
 
-type RolloutChanges = NonNullable<SampleChanges["rollout"]>;
+type RolloutChanges = NonNullable<SampleOverrides["rollout"]>;
 const waiting = (code: ReasonCode, message = ""): Reason => ({ code, bundle: "", cluster: "", message, sinceMs: 0 });
-const textOf = (state: ReturnType<typeof statusDescription>) => `${state.state}: ${state.description}`;
-const pending = (rollout: RolloutChanges) => textOf(statusDescription(sampleMessage("GitRepoDeploying", { rollout })));
-const failed = (rollout: RolloutChanges) => textOf(statusDescription(sampleMessage("GitRepoFailed", { rollout })));
+const textOf = (state: ReturnType<typeof buildCommitStatus>) => `${state.state}: ${state.description}`;
+const pending = (rollout: RolloutChanges) => textOf(buildCommitStatus(createSampleMessage("GitRepoDeploying", { rollout })));
+const failed = (rollout: RolloutChanges) => textOf(buildCommitStatus(createSampleMessage("GitRepoFailed", { rollout })));
 const none = { ready: 0, updating: 0, offline: 0, paused: 0, failed: 0, offlineNames: [], updatingNames: [] };
 
 describe("pending says what the commit waits for", () => {
@@ -89,12 +89,12 @@ describe("pending says what the commit waits for", () => {
 
 describe("success", () => {
   test("says on how many clusters", () => {
-    expect(textOf(statusDescription(sampleMessage("GitRepoReady")))).toMatchInlineSnapshot(
+    expect(textOf(buildCommitStatus(createSampleMessage("GitRepoReady")))).toMatchInlineSnapshot(
       `"success: Deployed to 40/40 clusters"`,
     );
   });
   test("says if the commit changed nothing", () => {
-    expect(textOf(statusDescription(sampleMessage("GitRepoReady", { rollout: { changed: false } })))).toMatchInlineSnapshot(
+    expect(textOf(buildCommitStatus(createSampleMessage("GitRepoReady", { rollout: { changed: false } })))).toMatchInlineSnapshot(
       `"success: No changes; 40/40 clusters ready"`,
     );
   });
@@ -122,7 +122,7 @@ describe("failure names what failed and the essence of why", () => {
     ).toMatchInlineSnapshot(`"failure: Fleet did not apply this commit in time: no Job was made"`);
   });
   test("a rollback, on the commit that went away", () => {
-    expect(textOf(statusDescription(sampleMessage("GitRepoRolledBack")))).toMatchInlineSnapshot(
+    expect(textOf(buildCommitStatus(createSampleMessage("GitRepoRolledBack")))).toMatchInlineSnapshot(
       `"failure: Rolled back to 1d0c3e2 on 40/40 clusters"`,
     );
   });
@@ -136,13 +136,13 @@ describe("failure names what failed and the essence of why", () => {
     expect(text).toMatchInlineSnapshot(
       `"failure: 3/40 clusters failed: xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx: field is immutable"`,
     );
-    expect(lengthOf(text) - "failure: ".length).toBe(140);
+    expect(countCodePoints(text) - "failure: ".length).toBe(140);
   });
 });
 
 test("each result of a replaced commit has its text", () => {
-  const ready = sampleMessage("GitRepoReady");
-  const back = sampleMessage("GitRepoRolledBack");
+  const ready = createSampleMessage("GitRepoReady");
+  const back = createSampleMessage("GitRepoRolledBack");
   const commitResults: CommitResult["result"][] = [
     "waiting",
     "deployed",
@@ -154,7 +154,7 @@ test("each result of a replaced commit has its text", () => {
     "unreported",
   ];
   const texts = commitResults.map((result) =>
-    textOf(resultDescription({ commit: "0".repeat(40), result }, result === "rolledBack" ? back : ready)),
+    textOf(buildResultStatus({ commit: "0".repeat(40), result }, result === "rolledBack" ? back : ready)),
   );
   expect(texts).toMatchInlineSnapshot(`
     [
@@ -196,8 +196,10 @@ describe("whatever Fleet, names and errors hold", () => {
           clusters: { total: count, offline: names.length, failed: count, offlineNames: names, failedNames: names },
           waitingFor: [waiting("DependencyWait", `dependent bundle(s) are not ready: [${message}`)],
         };
-        const { description } = statusDescription(sampleMessage(event, { rollout, commit: message, rolledBackTo: message }));
-        expect(lengthOf(description)).toBeLessThanOrEqual(140);
+        const { description } = buildCommitStatus(
+          createSampleMessage(event, { rollout, commit: message, rolledBackTo: message }),
+        );
+        expect(countCodePoints(description)).toBeLessThanOrEqual(140);
         expect(description).not.toMatch(/[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/u);
         expect(description).not.toBe("");
       }),

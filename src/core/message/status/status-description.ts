@@ -1,16 +1,16 @@
 import { limits } from "../../limits.ts";
-import { errorLine } from "../errors/error-text.ts";
-import { degradedSentence, driftText, failureCause, failureSentence } from "../sentences/failure-sentence.ts";
+import { summarizeError } from "../errors/error-text.ts";
+import { buildDegradedSentence, formatDrift, getFailureCause, buildFailureSentence } from "../sentences/failure-sentence.ts";
 import type { CommitResult, Message, MessageRollout, OwnStatus } from "../message.ts";
-import { shortSha } from "../sentences/names.ts";
-import { countReady, offlineText, progress } from "../sentences/progress.ts";
-import { heldUpSentence, sharedWithText } from "../pull-request-view.ts";
-import { type Sentence, writeSentence } from "../sentences/sentence.ts";
-import { asSeenBy, isBeforeCause, standingFailureIn, withoutBlame } from "../sentences/standing-failure.ts";
-import { withoutEmoji } from "./without-emoji.ts";
-import { verdictWords } from "../sentences/verdict-words.ts";
-import { deployedWithText } from "../../released/status-words.ts";
-import { lowered } from "../../text/letter-case.ts";
+import { shortenSha } from "../sentences/names.ts";
+import { formatReadyCount, formatOfflineSuffix, buildProgressSentence } from "../sentences/progress.ts";
+import { buildBlockedSentence, formatSharedWith } from "../pull-request-view.ts";
+import { type Sentence, formatSentence } from "../sentences/sentence.ts";
+import { viewAsCommit, isBeforeCause, findPreexistingFailure, removeBlame } from "../sentences/preexisting-failure.ts";
+import { stripEmoji } from "./strip-emoji.ts";
+import { verdictTexts } from "../sentences/verdict-labels.ts";
+import { formatDeployedWith } from "../../released/status-texts.ts";
+import { uncapitalize } from "../../text/letter-case.ts";
 import type { GitRepoCounts } from "../../verdict/rollout.ts";
 import { type UnconfirmedReason, explainUnconfirmed } from "../../pull-requests/unconfirmed.ts";
 
@@ -21,8 +21,8 @@ export interface CommitState {
 }
 
 /** The status on `message.commit`. For GitRepoRolledBack that is the newer commit, which was rolled back. */
-export function statusDescription(message: Message): CommitState {
-  const own = message.gate?.[0] ?? ownStatusOn(message.commit, message);
+export function buildCommitStatus(message: Message): CommitState {
+  const own = message.gate?.[0] ?? findOwnStatus(message.commit, message);
   if (own !== undefined) return own;
   const { rollout } = message;
   const { gitRepos } = rollout;
@@ -30,29 +30,32 @@ export function statusDescription(message: Message): CommitState {
     case "GitRepoAdded":
     case "GitRepoDeploying":
     case "GitRepoWaiting":
-      return commitState("pending", gitRepos === undefined ? progress(rollout) : groupProgress(gitRepos));
+      return toCommitState("pending", gitRepos === undefined ? buildProgressSentence(rollout) : describeGroupProgress(gitRepos));
     case "GitRepoReady":
-      return commitState(
+      return toCommitState(
         "success",
         gitRepos === undefined
-          ? shared(deployed(message), message)
-          : { opening: `${groupProgress(gitRepos).opening}${offlineText(rollout)}` },
+          ? appendSharedWith(describeDeployed(message), message)
+          : { prefix: `${describeGroupProgress(gitRepos).prefix}${formatOfflineSuffix(rollout)}` },
       );
     case "GitRepoFailed":
-      return commitState(
+      return toCommitState(
         "failure",
-        heldUpByJob(message) ??
-          shared(
-            withoutBlame(message, gitRepos === undefined ? failureSentence(rollout) : groupFailure(gitRepos, rollout)),
+        describeBlockedByJob(message) ??
+          appendSharedWith(
+            removeBlame(
+              message,
+              gitRepos === undefined ? buildFailureSentence(rollout) : describeGroupFailure(gitRepos, rollout),
+            ),
             message,
           ),
       );
     case "GitRepoDegraded":
-      return commitState("failure", withoutBlame(message, degradedSentence(rollout)));
+      return toCommitState("failure", removeBlame(message, buildDegradedSentence(rollout)));
     case "GitRepoRolledBack":
-      return commitState("failure", { opening: rolledBack(message) });
+      return toCommitState("failure", { prefix: describeRolledBack(message) });
     case "GitRepoRemoved":
-      return commitState("error", { opening: "GitRepo deleted before this commit was deployed" });
+      return toCommitState("error", { prefix: "GitRepo deleted before this commit was deployed" });
     default:
       // The schema refuses the other events for every destination that shows a status.
       throw new Error(`${message.event} has no commit status`);
@@ -60,135 +63,138 @@ export function statusDescription(message: Message): CommitState {
 }
 
 /** "Blocked by …" if Fleet's Job fails for this commit as it did for an earlier commit; else undefined. */
-function heldUpByJob({ rollout: { failure, gitRepos } }: Message): Sentence | undefined {
+function describeBlockedByJob({ rollout: { failure, gitRepos } }: Message): Sentence | undefined {
   if (failure?.kind !== "job" || failure.standingSinceMs === undefined || failure.causeCommit === undefined || gitRepos)
     return undefined;
-  return heldUpSentence({ by: [shortSha(failure.causeCommit)], jobError: errorLine(failure.message) });
+  return buildBlockedSentence({ by: [shortenSha(failure.causeCommit)], jobError: summarizeError(failure.message) });
 }
 
-export function ownStatusOn(commit: string, { own }: Pick<Message, "own">): OwnStatus | undefined {
+export function findOwnStatus(commit: string, { own }: Pick<Message, "own">): OwnStatus | undefined {
   return own?.commits.find((it) => it.commit === commit);
 }
 
 /** The status for a commit that was replaced before it settled, or is no longer reported. `message` decides its result. */
-export function resultDescription({ commit, result, hasFailed, by, reason }: CommitResult, message: Message): CommitState {
-  const now = currentShortSha(message);
-  const replaced = `Replaced by ${now}`;
+export function buildResultStatus({ commit, result, hasFailed, by, reason }: CommitResult, message: Message): CommitState {
+  const currentSha = getCurrentShortSha(message);
+  const replaced = `Replaced by ${currentSha}`;
   switch (result) {
     case "waiting":
-      return commitState("pending", { opening: `${replaced}; waiting for its outcome` });
+      return toCommitState("pending", { prefix: `${replaced}; waiting for its outcome` });
     case "deployed":
-      return commitState("success", { opening: `${deployedWithText(now)} ${onClusters(message, "to")}` });
+      return toCommitState("success", { prefix: `${formatDeployedWith(currentSha)} ${formatReadyClusters(message, "to")}` });
     case "ran":
-      return commitState("success", { opening: `${verdictWords.deployed.label} before ${successorText(message)}` });
+      return toCommitState("success", { prefix: `${verdictTexts.deployed.label} before ${describeSuccessor(message)}` });
     case "failed":
-      return failedStatus({ commit, hasFailed: hasFailed === true }, message);
+      return buildFailedStatus({ commit, hasFailed: hasFailed === true }, message);
     case "rolledBack":
-      return commitState("failure", { opening: rolledBack(message) });
+      return toCommitState("failure", { prefix: describeRolledBack(message) });
     case "reverted":
     case "replaced":
     case "unconfirmed":
-      return lostLinesStatus(result, { by: by ?? now, reason });
+      return buildLostChangeStatus(result, { by: by ?? currentSha, reason });
     case "leftBehind":
-      return commitState("failure", { opening: `Not deployed: Fleet rolled back to ${now}, which failed` });
+      return toCommitState("failure", { prefix: `Not deployed: Fleet rolled back to ${currentSha}, which failed` });
     case "rewritten":
     case "switched":
-      return leftStatus(result, now);
+      return buildAbandonedStatus(result, currentSha);
     case "unrelated":
-      return commitState("error", {
-        opening: `${replaced}; cannot determine whether it contains this commit`,
+      return toCommitState("error", {
+        prefix: `${replaced}; cannot determine whether it contains this commit`,
       });
     case "removed":
-      return commitState("error", { opening: "GitRepo deleted before this commit was deployed" });
+      return toCommitState("error", { prefix: "GitRepo deleted before this commit was deployed" });
     case "gone":
-      return commitState("success", { opening: verdictWords.switched.label });
+      return toCommitState("success", { prefix: verdictTexts.switched.label });
     case "crowdedOut":
-      return commitState("pending", {
-        opening: `${replaced}; more than ${limits.replacedMax} commits are pending. See the newest commit for the outcome`,
+      return toCommitState("pending", {
+        prefix: `${replaced}; more than ${limits.replacedMax} commits are pending. See the newest commit for the outcome`,
       });
     case "unreported":
-      return commitState("error", { opening: verdictWords.unreported.label });
+      return toCommitState("error", { prefix: verdictTexts.unreported.label });
   }
 }
 
 /** The status of a replaced commit while the commit that replaced it fails. `hasFailed`: see `CommitResult.hasFailed`. */
-function failedStatus({ commit, hasFailed }: { commit: string; hasFailed: boolean }, message: Message): CommitState {
-  const now = currentShortSha(message);
+function buildFailedStatus({ commit, hasFailed }: { commit: string; hasFailed: boolean }, message: Message): CommitState {
+  const currentSha = getCurrentShortSha(message);
   const hasOnlyDrifted = message.rollout.failure?.isDrift === true && !hasFailed;
-  if (hasOnlyDrifted) return commitState("failure", { opening: `${deployedWithText(now)}, then ${driftText(message.rollout)}` });
-  const showsStandingFailure = standingFailureIn(message) !== undefined && (hasFailed || !isBeforeCause(commit, message));
-  if (showsStandingFailure) return statusDescription(asSeenBy(commit, message));
-  return commitState("failure", {
-    opening: hasFailed ? `Rollout failed; replaced by ${now}` : `${now}, which contains this commit, failed`,
+  if (hasOnlyDrifted)
+    return toCommitState("failure", { prefix: `${formatDeployedWith(currentSha)}, then ${formatDrift(message.rollout)}` });
+  const showsPreexistingFailure = findPreexistingFailure(message) !== undefined && (hasFailed || !isBeforeCause(commit, message));
+  if (showsPreexistingFailure) return buildCommitStatus(viewAsCommit(commit, message));
+  return toCommitState("failure", {
+    prefix: hasFailed ? `Rollout failed; replaced by ${currentSha}` : `${currentSha}, which contains this commit, failed`,
   });
 }
 
 /** The commit that Fleet has now. In a GitRepoRolledBack, `commit` is the commit that Fleet has left. */
-function currentShortSha({ rolledBackTo, commit }: Message): string {
-  return shortSha(rolledBackTo || commit);
+function getCurrentShortSha({ rolledBackTo, commit }: Message): string {
+  return shortenSha(rolledBackTo || commit);
 }
 
 /** The status of a commit whose change was undone, or is not known to run. */
-export function lostLinesStatus(
+export function buildLostChangeStatus(
   result: "reverted" | "replaced" | "unconfirmed",
   { by, reason }: { readonly by: string; readonly reason: UnconfirmedReason | undefined },
 ): CommitState {
-  const { reverted, failed, replaced, unconfirmed } = verdictWords;
-  if (result === "reverted") return commitState("failure", { opening: `${reverted.label} by ${by}` });
+  const { reverted, failed, replaced, unconfirmed } = verdictTexts;
+  if (result === "reverted") return toCommitState("failure", { prefix: `${reverted.label} by ${by}` });
   if (result === "replaced")
-    return commitState("failure", { opening: `${failed.label}, then ${lowered(replaced.label)} by ${by}` });
-  return commitState("error", { opening: `${unconfirmed.label}: ${explainUnconfirmed(reason)}` });
+    return toCommitState("failure", { prefix: `${failed.label}, then ${uncapitalize(replaced.label)} by ${by}` });
+  return toCommitState("error", { prefix: `${unconfirmed.label}: ${explainUnconfirmed(reason)}` });
 }
 
 /** The status of a commit that Fleet has left after a force-push, or for another branch or pin. */
-export function leftStatus(result: "rewritten" | "switched", now: string): CommitState {
+export function buildAbandonedStatus(result: "rewritten" | "switched", currentSha: string): CommitState {
   const why =
-    result === "rewritten" ? `history was rewritten to ${now}` : `Fleet switched to ${now}, which does not contain this commit`;
-  return commitState("error", { opening: `Not deployed: ${why}` });
+    result === "rewritten"
+      ? `history was rewritten to ${currentSha}`
+      : `Fleet switched to ${currentSha}, which does not contain this commit`;
+  return toCommitState("error", { prefix: `Not deployed: ${why}` });
 }
 
-function successorText({ event, commit }: Message): string {
+function describeSuccessor({ event, commit }: Message): string {
   if (event === "GitRepoRemoved") return "the GitRepo was deleted";
-  return `${shortSha(commit)}${event === "GitRepoFailed" ? ", which failed" : ""}`;
+  return `${shortenSha(commit)}${event === "GitRepoFailed" ? ", which failed" : ""}`;
 }
 
 /** `Rolled back to 1d0c3e2 on 40/40 clusters`. */
-function rolledBack(message: Message): string {
-  return `${verdictWords.rolledBack.label} to ${currentShortSha(message)} ${onClusters(message, "on")}`;
+function describeRolledBack(message: Message): string {
+  return `${verdictTexts.rolledBack.label} to ${getCurrentShortSha(message)} ${formatReadyClusters(message, "on")}`;
 }
 
-function deployed(message: Message): Sentence {
+function describeDeployed(message: Message): Sentence {
   const { rollout } = message;
   return {
-    opening: rollout.changed
-      ? `${verdictWords.deployed.label} ${onClusters(message, "to")}`
-      : `${verdictWords.unchanged.label}; ${countReady(rollout)}${offlineText(rollout)}`,
+    prefix: rollout.changed
+      ? `${verdictTexts.deployed.label} ${formatReadyClusters(message, "to")}`
+      : `${verdictTexts.unchanged.label}; ${formatReadyCount(rollout)}${formatOfflineSuffix(rollout)}`,
   };
 }
 
-function shared(sentence: Sentence, { sharedWith }: Message): Sentence {
-  return { ...sentence, opening: sentence.opening + sharedWithText(sharedWith) };
+function appendSharedWith(sentence: Sentence, { sharedWith }: Message): Sentence {
+  return { ...sentence, prefix: sentence.prefix + formatSharedWith(sharedWith) };
 }
 
-function onClusters({ rollout: { clusters, gitRepos } }: Message, preposition: "to" | "on"): string {
-  if (gitRepos !== undefined) return `in ${gitRepos.ready}/${gitRepos.total} GitRepos${offlineText({ clusters })}`;
-  return `${preposition} ${clusters.ready}/${clusters.total} clusters${offlineText({ clusters })}`;
+function formatReadyClusters({ rollout: { clusters, gitRepos } }: Message, preposition: "to" | "on"): string {
+  if (gitRepos !== undefined) return `in ${gitRepos.ready}/${gitRepos.total} GitRepos${formatOfflineSuffix({ clusters })}`;
+  return `${preposition} ${clusters.ready}/${clusters.total} clusters${formatOfflineSuffix({ clusters })}`;
 }
 
-export function commitState(state: CommitState["state"], sentence: Sentence): CommitState {
-  return { state, description: withoutEmoji(writeSentence(sentence, limits.statusDescriptionMax)) };
+export function toCommitState(state: CommitState["state"], sentence: Sentence): CommitState {
+  return { state, description: stripEmoji(formatSentence(sentence, limits.statusDescriptionMax)) };
 }
 
 /** `198/200 GitRepos deployed, 2 waiting: pay, shop`. Shows names only if all fit, because each change costs a new status. */
-function groupProgress({ total, ready, failed, waitingNames }: GitRepoCounts): Sentence {
-  const opening = `${ready}/${total} GitRepos deployed`;
+function describeGroupProgress({ total, ready, failed, waitingNames }: GitRepoCounts): Sentence {
+  const prefix = `${ready}/${total} GitRepos deployed`;
   const waiting = total - ready - failed;
-  if (waiting === 0) return { opening };
-  return { opening: `${opening}, ${waiting} waiting`, ...(waiting <= waitingNames.length && { names: waitingNames }) };
+  if (waiting === 0) return { prefix };
+  return { prefix: `${prefix}, ${waiting} waiting`, ...(waiting <= waitingNames.length && { names: waitingNames }) };
 }
 
 /** `2/200 GitRepos failed: pay, shop: image not found`. */
-function groupFailure({ total, failed, failedNames }: GitRepoCounts, { failure }: MessageRollout): Sentence {
-  const cause = failure === null ? undefined : failureCause(failure);
-  return { opening: `${failed}/${total} GitRepos failed`, names: failedNames, count: failed, cause };
+function describeGroupFailure({ total, failed, failedNames }: GitRepoCounts, { failure }: MessageRollout): Sentence {
+  const cause = failure === null ? undefined : getFailureCause(failure);
+  return { prefix: `${failed}/${total} GitRepos failed`, names: failedNames, count: failed, cause };
 }

@@ -1,9 +1,9 @@
 import { HTTP, type CloudEvent } from "cloudevents";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { sampleMessage } from "../sample-message.ts";
-import { webhookBody } from "./webhook-body.ts";
-import { sentDocument } from "../event-document.ts";
+import { createSampleMessage } from "../sample-message.ts";
+import { renderWebhookBody } from "./webhook-body.ts";
+import { buildEventData } from "../event-document.ts";
 import { sampleWebhook } from "../../../../test/support/samples/webhook.ts";
 import { eventTypes } from "../../notification/rule.ts";
 
@@ -11,8 +11,8 @@ const stream = "Notification/fleet-default/deployments/chat:fleet-default/shop:"
 const config = { ...sampleWebhook, format: "cloudevents" } as const;
 
 /** As a receiver reads it with the CNCF's own package. */
-function received(message = sampleMessage("GitRepoFailed"), name = stream): CloudEvent<unknown> {
-  const { contentType, body } = webhookBody(config, { message, stream: name });
+function received(message = createSampleMessage("GitRepoFailed"), name = stream): CloudEvent<unknown> {
+  const { contentType, body } = renderWebhookBody(config, { message, stream: name });
   const event = HTTP.toEvent({ headers: { "content-type": contentType ?? "" }, body }) as CloudEvent<unknown>;
   event.validate();
   return event;
@@ -20,7 +20,7 @@ function received(message = sampleMessage("GitRepoFailed"), name = stream): Clou
 
 describe("a CloudEvent 1.0, structured (oracle: the package cloudevents)", () => {
   test("its attributes, and the documented object as its data", () => {
-    const message = sampleMessage("GitRepoFailed");
+    const message = createSampleMessage("GitRepoFailed");
     const { data, ...attributes } = received(message).toJSON();
     expect(attributes).toMatchInlineSnapshot(`
       {
@@ -38,16 +38,16 @@ describe("a CloudEvent 1.0, structured (oracle: the package cloudevents)", () =>
         "type": "dev.signalman.GitRepoFailed",
       }
     `);
-    expect(data).toEqual(sentDocument(message));
+    expect(data).toEqual(buildEventData(message));
   });
 
   test.each(eventTypes)("%s is valid", (type) => {
-    expect(received(sampleMessage(type)).type).toBe(`dev.signalman.${type}`);
+    expect(received(createSampleMessage(type)).type).toBe(`dev.signalman.${type}`);
   });
 
   test("the sequence of a source compares as text", () => {
     const sequences = [1, 2, 9, 10, 99, 1_000, Number.MAX_SAFE_INTEGER].map(
-      (sequence) => received(sampleMessage("GitRepoReady", { sequence }))["sequence"] as string,
+      (sequence) => received(createSampleMessage("GitRepoReady", { sequence }))["sequence"] as string,
     );
     expect(sequences.toSorted()).toEqual(sequences);
   });
@@ -55,7 +55,7 @@ describe("a CloudEvent 1.0, structured (oracle: the package cloudevents)", () =>
   test("names of all kinds make a valid source", () => {
     fc.assert(
       fc.property(fc.string({ unit: "binary" }), (name) => {
-        const { source } = received(sampleMessage("GitRepoReady"), `${stream}${name}`);
+        const { source } = received(createSampleMessage("GitRepoReady"), `${stream}${name}`);
         expect(source).toMatch(/^\/signalman\/[-A-Za-z0-9._~!'()*:%/]*$/);
       }),
       { numRuns: 50 },

@@ -1,6 +1,6 @@
-import { sentDocument } from "../event-document.ts";
+import { buildEventData } from "../event-document.ts";
 import type { Message } from "../message.ts";
-import { streamName } from "../stream-name.ts";
+import { formatStreamName } from "../stream-name.ts";
 
 /** The CloudEvents extension compares sequences as text, so they are padded. 2^53 has 16 digits. */
 const sequenceDigits = 16;
@@ -9,24 +9,24 @@ const sequenceDigits = 16;
  * The event as a structured CloudEvent 1.0. Each stream is one source, so the `sequence` extension gives the order of its events.
  * A pure function of the message: a retry sends the same bytes.
  */
-export function cloudEvent(message: Message, stream: string): string {
+export function serializeCloudEvent(message: Message, stream: string): string {
   const { gitRepo, cluster } = message;
   const about = gitRepo.name === "" && cluster !== undefined ? cluster : gitRepo;
   return JSON.stringify({
     specversion: "1.0",
     id: message.id,
-    source: `/signalman/${uriPath(streamName(message, stream))}`,
+    source: `/signalman/${encodeUriPath(formatStreamName(message, stream))}`,
     type: `dev.signalman.${message.event}`,
     subject: `${about.namespace}/${about.name}`,
     time: new Date(message.createdMs).toISOString(),
     sequence: String(message.sequence).padStart(sequenceDigits, "0"),
     datacontenttype: "application/json",
-    data: sentDocument(message),
+    data: buildEventData(message),
   });
 }
 
 /** Encodes a path by RFC 3986, including the characters that would end it ("?" and "#"). */
-function uriPath(text: string): string {
+function encodeUriPath(text: string): string {
   return text.split("/").map(encodeSegment).join("/");
 }
 

@@ -4,7 +4,7 @@ import { TemplateError } from "../../template/template-problem.ts";
 import { renderField } from "../../template/render-field.ts";
 
 /** A URL after its template is rendered: servers accept some 8 KiB for a request's first line. */
-export const urlRenderedMax = 8_000;
+export const renderedUrlMax = 8_000;
 
 /**
  * Renders a URL of a destination's configuration. Most fields allow a template only after the host. Inserted values are
@@ -16,36 +16,37 @@ export const urlRenderedMax = 8_000;
 export function renderUrl(config: object, { source, context }: { source: string; context: () => TemplateContext }): string {
   if (!isTemplate(source)) return source;
   const url = renderField(config, { source, contentType: "application/x-www-form-urlencoded", context: context() });
-  if (url.length > urlRenderedMax) throw refused(`${url.length} characters; at most ${urlRenderedMax} are sent`);
-  if (pathOf(url).some(isDots)) throw refused('a segment of the path is "." or "..", which would change the path');
-  if (!isWrittenHost(hostOf(url), hostOf(source)) || !URL.canParse(url))
-    throw refused("the host differs from the host in the template");
+  if (url.length > renderedUrlMax) throw createUrlError(`${url.length} characters; at most ${renderedUrlMax} are sent`);
+  if (splitPathSegments(url).some(isDotSegment))
+    throw createUrlError('a segment of the path is "." or "..", which would change the path');
+  if (!isConfiguredHost(getOrigin(url), getOrigin(source)) || !URL.canParse(url))
+    throw createUrlError("the host differs from the host in the template");
   return url;
 }
 
-function hostOf(text: string): string {
+function getOrigin(text: string): string {
   return /^https?:\/\/[^/?#]*/.exec(text)?.[0] ?? "";
 }
 
 /** True if the host is the configured host. A host with a template must stay inside the domain that follows the template. */
-function isWrittenHost(host: string, written: string): boolean {
-  const [before = "", ...others] = written.split(/\{\{[^{}]*\}\}/);
+function isConfiguredHost(host: string, configured: string): boolean {
+  const [before = "", ...others] = configured.split(/\{\{[^{}]*\}\}/);
   const domain = others.at(-1);
-  if (domain === undefined) return host === written;
+  if (domain === undefined) return host === configured;
   return host.startsWith(before) && host.endsWith(domain) && /^https?:\/\/[-A-Za-z0-9.:]+$/.test(host);
 }
 
-function pathOf(url: string): readonly string[] {
+function splitPathSegments(url: string): readonly string[] {
   const [path = ""] = url.replace(/^https?:\/\//, "").split(/[?#]/, 1);
   return path.split("/");
 }
 
 /** URL parsers (WHATWG) also read `%2e` as a dot. */
-function isDots(segment: string): boolean {
+function isDotSegment(segment: string): boolean {
   return /^(?:\.|%2e){1,2}$/i.test(segment);
 }
 
-function refused(what: string): TemplateError {
+function createUrlError(what: string): TemplateError {
   return new TemplateError({
     code: "TemplateType",
     line: 1,

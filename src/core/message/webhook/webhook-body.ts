@@ -1,9 +1,9 @@
-import { cloudEvent } from "./cloud-event.ts";
-import { eventBody, templateContext } from "../event-document.ts";
+import { serializeCloudEvent } from "./cloud-event.ts";
+import { serializeEvent, buildTemplateContext } from "../event-document.ts";
 import type { Message } from "../message.ts";
 import type { CommitState } from "../status/status-description.ts";
 import { renderField } from "../../template/render-field.ts";
-import { hasBody, type WebhookConfig } from "../../destination/kinds/webhook-config.ts";
+import { methodHasBody, type WebhookConfig } from "../../destination/kinds/webhook-config.ts";
 
 /** For a request without a body, `contentType` is null and `body` is "". */
 export interface WebhookBody {
@@ -16,26 +16,26 @@ export interface WebhookBody {
  *
  * @throws TemplateError if the template is wrong or does not render.
  */
-export function webhookBody(
+export function renderWebhookBody(
   config: WebhookConfig,
   { message, stream, status }: { message: Message; stream: string; status?: CommitState },
 ): WebhookBody {
-  if (!hasBody(config.method)) return { contentType: null, body: "" };
+  if (!methodHasBody(config.method)) return { contentType: null, body: "" };
   switch (config.format) {
     case "event":
-      return { contentType: "application/json", body: eventBody(message, stream) };
+      return { contentType: "application/json", body: serializeEvent(message, stream) };
     case "cloudevents":
-      return { contentType: "application/cloudevents+json; charset=utf-8", body: cloudEvent(message, stream) };
+      return { contentType: "application/cloudevents+json; charset=utf-8", body: serializeCloudEvent(message, stream) };
     case "template":
-      return templateBody(config, {
+      return renderTemplateBody(config, {
         source: config.body,
-        context: { ...templateContext(message, stream, config), ...(status && { status }) },
+        context: { ...buildTemplateContext(message, stream, config), ...(status && { status }) },
       });
   }
 }
 
 /** @throws TemplateError if the template is wrong or does not render. */
-export function templateBody(config: WebhookConfig, { source, context }: { source: string; context: object }): WebhookBody {
+export function renderTemplateBody(config: WebhookConfig, { source, context }: { source: string; context: object }): WebhookBody {
   const { contentType } = config;
   // JSON needs no charset: it is UTF-8 by definition.
   const sentType = contentType === "text/plain" ? "text/plain; charset=utf-8" : contentType;
@@ -46,7 +46,10 @@ export function templateBody(config: WebhookConfig, { source, context }: { sourc
  * Adds a top-level field to a finished body, so that no template ever sees its value. The rest keeps its bytes: parsing and
  * writing it again would round large numbers. null if the body is no form or JSON object, or has that field already.
  */
-export function withField({ contentType, body }: WebhookBody, { name, value }: { name: string; value: string }): string | null {
+export function addBodyField(
+  { contentType, body }: WebhookBody,
+  { name, value }: { name: string; value: string },
+): string | null {
   if (contentType === "application/x-www-form-urlencoded") {
     return new URLSearchParams(body).has(name) ? null : `${name}=${encodeURIComponent(value)}&${body}`;
   }

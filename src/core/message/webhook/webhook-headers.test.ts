@@ -2,12 +2,12 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { sampleWebhook } from "../../../../test/support/samples/webhook.ts";
 import { limits } from "../../limits.ts";
-import { sampleMessage } from "../sample-message.ts";
-import { webhookHeaders } from "./webhook-headers.ts";
+import { createSampleMessage } from "../sample-message.ts";
+import { renderWebhookHeaders } from "./webhook-headers.ts";
 
 function headersOf(headers: Record<string, string>, target = "") {
   const config = { ...sampleWebhook, headers };
-  return webhookHeaders(config, { message: sampleMessage("GitRepoReady", { target }), stream: "s" });
+  return renderWebhookHeaders(config, { message: createSampleMessage("GitRepoReady", { target }), stream: "s" });
 }
 
 test("values may be templates; names are lowercase", () => {

@@ -1,13 +1,13 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sampleWebhook } from "../../../../test/support/samples/webhook.ts";
-import { urlRenderedMax } from "./render-url.ts";
-import { sampleMessage } from "../sample-message.ts";
-import { webhookUrl } from "./webhook-url.ts";
+import { renderedUrlMax } from "./render-url.ts";
+import { createSampleMessage } from "../sample-message.ts";
+import { renderWebhookUrl } from "./webhook-url.ts";
 
 function urlOf(url: string, target = ""): string {
   const config = { ...sampleWebhook, url };
-  return webhookUrl(config, { message: sampleMessage("GitRepoReady", { target }), stream: "s" });
+  return renderWebhookUrl(config, { message: createSampleMessage("GitRepoReady", { target }), stream: "s" });
 }
 
 describe("a URL as a template", () => {
@@ -50,7 +50,7 @@ describe("a URL as a template", () => {
   });
 
   test("its length is bounded", () => {
-    expect(() => urlOf("https://x.example/{{target.name}}", "é".repeat(urlRenderedMax))).toThrow(
+    expect(() => urlOf("https://x.example/{{target.name}}", "é".repeat(renderedUrlMax))).toThrow(
       /URL cannot be used: \d+ characters/,
     );
   });

@@ -1,5 +1,5 @@
 import type { WebhookConfig } from "../../destination/kinds/webhook-config.ts";
-import { templateContext } from "../event-document.ts";
+import { buildTemplateContext } from "../event-document.ts";
 import type { Message } from "../message.ts";
 import { renderUrl } from "./render-url.ts";
 
@@ -8,15 +8,15 @@ import { renderUrl } from "./render-url.ts";
  *
  * @throws TemplateError as `renderUrl` does.
  */
-export function webhookUrl(config: WebhookConfig, { message, stream }: { message: Message; stream: string }): string {
-  return renderUrl(config, { source: config.url, context: () => templateContext(message, stream, config) });
+export function renderWebhookUrl(config: WebhookConfig, { message, stream }: { message: Message; stream: string }): string {
+  return renderUrl(config, { source: config.url, context: () => buildTemplateContext(message, stream, config) });
 }
 
 /** Sets the parameters of `webhook.query`. The rest of the URL keeps its bytes, because it may hold a signature. */
-export function withQuery(url: string, { query }: Pick<WebhookConfig, "query">): string {
+export function setQueryParams(url: string, { query }: Pick<WebhookConfig, "query">): string {
   if (query === undefined) return url;
-  const [, place = "", own = ""] = /^([^?#]*)\??([^#]*)/.exec(url) ?? [];
-  const kept = own.split("&").filter((it) => it !== "" && !Object.hasOwn(query, it.split("=", 1)[0] ?? ""));
+  const [, base = "", ownQuery = ""] = /^([^?#]*)\??([^#]*)/.exec(url) ?? [];
+  const kept = ownQuery.split("&").filter((it) => it !== "" && !Object.hasOwn(query, it.split("=", 1)[0] ?? ""));
   const all = [...kept, ...Object.entries(query).map(([name, value]) => `${name}=${value}`)];
-  return all.length === 0 ? place : `${place}?${all.join("&")}`;
+  return all.length === 0 ? base : `${base}?${all.join("&")}`;
 }

@@ -1,6 +1,6 @@
 import { isCelList, isCelMap } from "@bufbuild/cel";
 import { RE2JS } from "@bufbuild/re2";
-import { patternSize } from "./pattern-size.ts";
+import { estimatePatternSize } from "./pattern-size.ts";
 
 /** Steps of one evaluation of `when`, each 1 µs at most. The longest condition over 100 pull requests takes some 45,000. */
 const conditionStepsMax = 50_000;
@@ -15,20 +15,20 @@ const charactersPerStep = 64;
  * on the expression, and an evaluation blocks the whole process.
  */
 export class ConditionMeter {
-  #left = 0;
+  #remaining = 0;
   /** Compiled patterns, kept for one evaluation only: RE2 may store a state (1 KB) for nearly every character that it reads. */
   readonly #patterns = new Map<string, RE2JS>();
 
   /** Begins an evaluation. */
   restart(): void {
-    this.#left = conditionStepsMax;
+    this.#remaining = conditionStepsMax;
     this.#patterns.clear();
   }
 
   /** @throws Error if the evaluation has used too many steps. */
   charge(steps: number): void {
-    this.#left -= steps;
-    if (this.#left >= 0) return;
+    this.#remaining -= steps;
+    if (this.#remaining >= 0) return;
     const allowed = conditionStepsMax.toLocaleString("en");
     throw new Error(
       `the expression takes more than the ${allowed} steps allowed. Do less for each list entry, and use fewer patterns`,
@@ -55,7 +55,7 @@ export class ConditionMeter {
     this.charge((1 + text.length / charactersPerStep) * (1 + pattern.length / charactersPerStep));
     let matcher = this.#patterns.get(pattern);
     if (matcher === undefined) {
-      this.charge(patternSize(pattern) * stepsOfPattern);
+      this.charge(estimatePatternSize(pattern) * stepsOfPattern);
       matcher = this.#compile(pattern);
       this.#patterns.set(pattern, matcher);
     }
@@ -72,13 +72,13 @@ export class ConditionMeter {
     const getState = dfa.getState.bind(dfa);
     const resolveEmptyWidth = dfa.resolveEmptyWidth.bind(dfa);
     dfa.stateLimit = Infinity;
-    dfa.getState = (places) => {
-      this.charge(stepsOfPatternState + places.length);
-      return getState(places);
+    dfa.getState = (positions) => {
+      this.charge(stepsOfPatternState + positions.length);
+      return getState(positions);
     };
-    dfa.resolveEmptyWidth = (places, context) => {
-      this.charge((3 + places.length / 2) / 4);
-      return resolveEmptyWidth(places, context);
+    dfa.resolveEmptyWidth = (positions, context) => {
+      this.charge((3 + positions.length / 2) / 4);
+      return resolveEmptyWidth(positions, context);
     };
     return matcher;
   }

@@ -1,18 +1,18 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { limits } from "../../limits.ts";
-import { eventDocument } from "../../message/event-document.ts";
-import { sampleMessage } from "../../message/sample-message.ts";
+import { buildFilterData } from "../../message/event-document.ts";
+import { createSampleMessage } from "../../message/sample-message.ts";
 import { checkCondition } from "./check-condition.ts";
 import { compileCondition } from "./condition.ts";
 
-const failed = eventDocument(sampleMessage("GitRepoFailed", { target: "prod" }));
-const ask = (source: string, event = failed) => compileCondition(source).ask(event);
+const failed = buildFilterData(createSampleMessage("GitRepoFailed", { target: "prod" }));
+const ask = (source: string, event = failed) => compileCondition(source).evaluate(event);
 const oredTimes = (term: string, count: number) => Array.from({ length: count }, () => term).join(" || ");
 
 /** As many pull requests as a message has, with titles of a and b: the worst that patterns can be given. */
-const largest = eventDocument(
-  sampleMessage("GitRepoFailed", {
+const largest = buildFilterData(
+  createSampleMessage("GitRepoFailed", {
     pullRequests: Array.from({ length: limits.pullRequestsMax }, (_, number) => ({
       number,
       title: Array.from({ length: 100 }, (_, place) => (((number * 101 + place) ** 2 % 1009) % 2 > 0 ? "a" : "b")).join(""),
@@ -24,8 +24,8 @@ const largest = eventDocument(
 );
 
 /** A release that brings a hundred pull requests with titles as people and bots write them. */
-const release = eventDocument(
-  sampleMessage("GitRepoReady", {
+const release = buildFilterData(
+  createSampleMessage("GitRepoReady", {
     pullRequests: Array.from({ length: limits.pullRequestsMax }, (_, number) => ({
       number,
       title: `chore(deps): bump @types/node from 20.${number}.1 to 20.${number}.2 in /packages/shop-frontend`,
@@ -184,5 +184,5 @@ test.each([
   ["has(answer.a)", { answer: "ok" }, "no"],
   ["apps.exists(it, has(it.stages))", { apps: [{}, { stages: [] }] }, "yes"],
 ])("%s of %j is undecided only while its field is not known", (source, known, kind) => {
-  expect(compileCondition(source).ask(known).kind).toBe(kind);
+  expect(compileCondition(source).evaluate(known).kind).toBe(kind);
 });

@@ -1,7 +1,7 @@
-import { printable } from "../../fields/found.ts";
-import { type Parsed, partsOf } from "./metered-environment.ts";
+import { quotePrintable } from "../../fields/format-value.ts";
+import { type ParsedCel, listSubexpressions } from "./metered-environment.ts";
 
-export type Expression = Parsed["expr"];
+export type CelExpression = ParsedCel["expr"];
 
 /** A place at which an expression reads a field. */
 export interface FieldRead {
@@ -9,9 +9,9 @@ export interface FieldRead {
   readonly name: string;
   /** How the expression spells it. */
   readonly spelling: string;
-  readonly expression: Expression;
+  readonly expression: CelExpression;
   /** The expressions that contain it, the outermost first. */
-  readonly around: readonly Expression[];
+  readonly ancestors: readonly CelExpression[];
 }
 
 type Field = Pick<FieldRead, "name" | "spelling">;
@@ -20,25 +20,26 @@ type Field = Pick<FieldRead, "name" | "spelling">;
 type Variables = ReadonlyMap<string, string | undefined>;
 
 /** Every read of a field in a valid expression. */
-export function fieldReads(
-  expression: Expression,
-  outer: readonly Expression[] = [],
+export function findFieldReads(
+  expression: CelExpression,
+  outer: readonly CelExpression[] = [],
   variables: Variables = new Map(),
 ): readonly FieldRead[] {
-  const field = fieldAt(expression, variables);
-  if (field !== undefined) return [{ ...field, expression, around: outer }];
+  const field = resolveField(expression, variables);
+  if (field !== undefined) return [{ ...field, expression, ancestors: outer }];
   const { exprKind } = expression;
-  const around = [...outer, expression];
-  if (exprKind.case !== "comprehensionExpr") return partsOf(expression).flatMap((it) => fieldReads(it, around, variables));
+  const ancestors = [...outer, expression];
+  if (exprKind.case !== "comprehensionExpr")
+    return listSubexpressions(expression).flatMap((it) => findFieldReads(it, ancestors, variables));
   const { iterVar, iterRange, accuVar } = exprKind.value;
-  const inBody = new Map(variables).set(iterVar, fieldAt(iterRange, variables)?.name).set(accuVar, undefined);
-  return partsOf(expression).flatMap((it) => fieldReads(it, around, it === iterRange ? variables : inBody));
+  const inBody = new Map(variables).set(iterVar, resolveField(iterRange, variables)?.name).set(accuVar, undefined);
+  return listSubexpressions(expression).flatMap((it) => findFieldReads(it, ancestors, it === iterRange ? variables : inBody));
 }
 
-function fieldAt(expression: Expression | undefined, variables: Variables): Field | undefined {
+function resolveField(expression: CelExpression | undefined, variables: Variables): Field | undefined {
   const kind = expression?.exprKind;
-  const inside = (owner: Expression | undefined, step: Field) => {
-    const field = fieldAt(owner, variables);
+  const appendStep = (owner: CelExpression | undefined, step: Field) => {
+    const field = resolveField(owner, variables);
     return field && { name: field.name + step.name, spelling: field.spelling + step.spelling };
   };
   if (kind?.case === "identExpr") {
@@ -47,23 +48,24 @@ function fieldAt(expression: Expression | undefined, variables: Variables): Fiel
     return name === undefined ? undefined : { name, spelling };
   }
   if (kind?.case === "selectExpr")
-    return inside(kind.value.operand, { name: `.${kind.value.field}`, spelling: `.${kind.value.field}` });
-  const call = callOf(expression);
+    return appendStep(kind.value.operand, { name: `.${kind.value.field}`, spelling: `.${kind.value.field}` });
+  const call = getCelCall(expression);
   const [owner, index] = call?.function === "_[_]" ? call.args : [];
-  const key = constantOf(index);
-  if (key?.case === "stringValue") return inside(owner, { name: `.${key.value}`, spelling: `[${printable(key.value)}]` });
-  return key?.case === "int64Value" ? inside(owner, { name: "", spelling: `[${key.value}]` }) : undefined;
+  const key = getCelConstant(index);
+  if (key?.case === "stringValue")
+    return appendStep(owner, { name: `.${key.value}`, spelling: `[${quotePrintable(key.value)}]` });
+  return key?.case === "int64Value" ? appendStep(owner, { name: "", spelling: `[${key.value}]` }) : undefined;
 }
 
 /** True if the field of this name is read, or something in it. */
-export function isWithin(read: Pick<FieldRead, "name">, name: string): boolean {
+export function isWithinField(read: Pick<FieldRead, "name">, name: string): boolean {
   return `${read.name}.`.startsWith(`${name}.`);
 }
 
-export function callOf(expression: Expression | undefined) {
+export function getCelCall(expression: CelExpression | undefined) {
   return expression?.exprKind.case === "callExpr" ? expression.exprKind.value : undefined;
 }
 
-export function constantOf(expression: Expression | undefined) {
+export function getCelConstant(expression: CelExpression | undefined) {
   return expression?.exprKind.case === "constExpr" ? expression.exprKind.value.constantKind : undefined;
 }

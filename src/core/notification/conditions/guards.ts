@@ -1,55 +1,55 @@
 import type { EventType } from "../../event-schema/event-types.ts";
-import { type Answer, compileTree } from "./condition.ts";
-import { callOf, constantOf, type Expression, type FieldRead, isWithin } from "./field-reads.ts";
-import { partsOf } from "./metered-environment.ts";
+import { type ConditionResult, compileTree } from "./condition.ts";
+import { getCelCall, getCelConstant, type CelExpression, type FieldRead, isWithinField } from "./field-reads.ts";
+import { listSubexpressions } from "./metered-environment.ts";
 
 /** A part of a filter whose answer can make a read needless, like the first half of `cluster != null && cluster.name == "a"`. */
 interface Guard {
-  readonly expression: Expression;
+  readonly expression: CelExpression;
   readonly skipsOn: "yes" | "no";
 }
 
 /** Tells which reads of a filter an event needs. */
 export class Guards {
   readonly #tests: readonly FieldRead[];
-  readonly #known: ReadonlyMap<EventType, object>;
+  readonly #fixedFields: ReadonlyMap<EventType, object>;
   /** Many reads share a guard, so each guard is compiled and asked only once. */
-  readonly #answers = new Map<Expression, ReadonlyMap<EventType, Answer>>();
+  readonly #results = new Map<CelExpression, ReadonlyMap<EventType, ConditionResult>>();
 
-  /** `known` has the fields that are the same in all events of a type. */
-  constructor(reads: readonly FieldRead[], known: ReadonlyMap<EventType, object>) {
-    this.#tests = reads.filter(tellsEventsApart);
-    this.#known = known;
+  /** `fixedFields` has the fields that are the same in all events of a type. */
+  constructor(reads: readonly FieldRead[], fixedFields: ReadonlyMap<EventType, object>) {
+    this.#tests = reads.filter(distinguishesEvents);
+    this.#fixedFields = fixedFields;
   }
 
   /** True if the filter keeps events of this type from a read within the field `name`, or seems to. */
-  protect(read: FieldRead, { type, name }: { type: EventType; name: string }): boolean {
-    return guardsOf(read).some(({ expression, skipsOn }) => {
-      const tests = this.#tests.filter((it) => it.expression === expression || it.around.includes(expression));
+  isGuarded(read: FieldRead, { type, name }: { type: EventType; name: string }): boolean {
+    return findGuards(read).some(({ expression, skipsOn }) => {
+      const tests = this.#tests.filter((it) => it.expression === expression || it.ancestors.includes(expression));
       // A macro can use up a whole budget of steps, and would do so again in each guard around it.
       if (hasMacro(expression)) return tests.length > 0;
-      const kind = this.#answersOf(expression).get(type)?.kind;
+      const kind = this.#evaluateGuard(expression).get(type)?.kind;
       if (kind !== "error") return kind === skipsOn;
       // The answer depends on the single event. But a test like `rollout.phase == "failed"` may still imply that the field is set.
-      return tests.some((it) => it.name !== "type" && !isWithin(it, name));
+      return tests.some((it) => it.name !== "type" && !isWithinField(it, name));
     });
   }
 
-  #answersOf(expression: Expression): ReadonlyMap<EventType, Answer> {
-    const cached = this.#answers.get(expression);
+  #evaluateGuard(expression: CelExpression): ReadonlyMap<EventType, ConditionResult> {
+    const cached = this.#results.get(expression);
     if (cached !== undefined) return cached;
     const condition = compileTree(structuredClone(expression));
-    const answers = new Map([...this.#known].map(([type, fields]) => [type, condition.ask(fields)]));
-    this.#answers.set(expression, answers);
-    return answers;
+    const results = new Map([...this.#fixedFields].map(([type, fields]) => [type, condition.evaluate(fields)]));
+    this.#results.set(expression, results);
+    return results;
   }
 }
 
 /** In CEL, either side of `&&` and `||` can decide, even if the other one fails. */
-function guardsOf(read: FieldRead): readonly Guard[] {
-  return read.around.flatMap((outer, depth): readonly Guard[] => {
-    const inner = read.around[depth + 1] ?? read.expression;
-    const { function: operator, args = [] } = callOf(outer) ?? {};
+function findGuards(read: FieldRead): readonly Guard[] {
+  return read.ancestors.flatMap((outer, depth): readonly Guard[] => {
+    const inner = read.ancestors[depth + 1] ?? read.expression;
+    const { function: operator, args = [] } = getCelCall(outer) ?? {};
     const [test, ifTrue] = args;
     if (operator === "_?_:_" && test !== undefined && test !== inner)
       return [{ expression: test, skipsOn: inner === ifTrue ? "no" : "yes" }];
@@ -58,19 +58,19 @@ function guardsOf(read: FieldRead): readonly Guard[] {
   });
 }
 
-function hasMacro(expression: Expression): boolean {
-  return expression.exprKind.case === "comprehensionExpr" || partsOf(expression).some(hasMacro);
+function hasMacro(expression: CelExpression): boolean {
+  return expression.exprKind.case === "comprehensionExpr" || listSubexpressions(expression).some(hasMacro);
 }
 
-const tellingFields = new Set(["type", "rollout.phase", "rollout.clusters.failed", "harm", "endsFailure", "appCount"]);
+const distinguishingFields = new Set(["type", "rollout.phase", "rollout.clusters.failed", "harm", "endsFailure", "appCount"]);
 
-function tellsEventsApart(read: FieldRead): boolean {
-  return testsPresence(read) || tellingFields.has(read.name);
+function distinguishesEvents(read: FieldRead): boolean {
+  return isPresenceTest(read) || distinguishingFields.has(read.name);
 }
 
 /** True for `has(…)`, and for a comparison with null or "". */
-export function testsPresence(read: FieldRead): boolean {
-  const constants = callOf(read.around.at(-1))?.args.map(constantOf) ?? [];
+export function isPresenceTest(read: FieldRead): boolean {
+  const constants = getCelCall(read.ancestors.at(-1))?.args.map(getCelConstant) ?? [];
   return isInHas(read) || constants.some((it) => it?.case === "nullValue" || it?.value === "");
 }
 

@@ -1,17 +1,17 @@
-import { printable } from "../../fields/found.ts";
-import { type FieldRead, isWithin } from "./field-reads.ts";
+import { quotePrintable } from "../../fields/format-value.ts";
+import { type FieldRead, isWithinField } from "./field-reads.ts";
 
 // `gitRepos.names` takes patterns, so people write them in filters too. There, only `matches` reads a text as a pattern.
 
 /** A field and a text in quotes. */
-export interface Comparison {
+export interface FieldComparison {
   readonly read: FieldRead;
   /** CEL's name of the operator or method. "@in" means that the field is a list, in which the text is sought. */
   readonly operator: string;
   readonly text: string;
 }
 
-const under = (owner: string, ...names: string[]) => names.map((it) => `${owner}.${it}`);
+const prefixNames = (owner: string, ...names: string[]) => names.map((it) => `${owner}.${it}`);
 
 /** The characters of patterns that fields cannot hold. Any other field counts as free text. A HelmOp's `revision` may be "*". */
 const impossibleCharacters: readonly { readonly characters: RegExp; readonly names: readonly string[] }[] = [
@@ -21,11 +21,11 @@ const impossibleCharacters: readonly { readonly characters: RegExp; readonly nam
     names: [
       ["type", "harm", "relation", "installation", "alertKey"],
       ["app", "apps", "bundle", "cluster", "stage", "stages", "target"],
-      under("gitRepo", "name", "namespace", "uid", "labels"),
-      under("rollout", "phase", "clusters"),
-      under("rollout.changes", "added.name", "changed.name", "removed.name"),
-      under("rollout.failure", "kind", "clusters.cluster", "clusters.bundle"),
-      under("rollout.waitingFor", "code", "cluster", "bundle"),
+      prefixNames("gitRepo", "name", "namespace", "uid", "labels"),
+      prefixNames("rollout", "phase", "clusters"),
+      prefixNames("rollout.changes", "added.name", "changed.name", "removed.name"),
+      prefixNames("rollout.failure", "kind", "clusters.cluster", "clusters.bundle"),
+      prefixNames("rollout.waitingFor", "code", "cluster", "bundle"),
     ].flat(),
   },
   {
@@ -33,8 +33,8 @@ const impossibleCharacters: readonly { readonly characters: RegExp; readonly nam
     characters: /[*?^\\]/,
     names: [
       ["commit", "previousCommit", "lastDeployedCommit", "rolledBackTo", "rolledBackFrom"],
-      under("gitRepo", "branch", "owner", "repository", "project"),
-      under("pullRequests", "author", "headSha", "mergeCommit"),
+      prefixNames("gitRepo", "branch", "owner", "repository", "project"),
+      prefixNames("pullRequests", "author", "headSha", "mergeCommit"),
     ].flat(),
   },
   { characters: /\[/, names: ["gitRepo.branch"] },
@@ -42,29 +42,32 @@ const impossibleCharacters: readonly { readonly characters: RegExp; readonly nam
 ];
 
 /** True if the text has a character of a pattern that the field cannot hold. */
-export function isMeantAsPattern({ read, text }: Comparison): boolean {
-  return impossibleCharacters.some(({ characters, names }) => characters.test(text) && names.some((it) => isWithin(read, it)));
+export function isMeantAsPattern({ read, text }: FieldComparison): boolean {
+  return impossibleCharacters.some(
+    ({ characters, names }) => characters.test(text) && names.some((it) => isWithinField(read, it)),
+  );
 }
 
 /** Says that the text is no pattern there, and which expression does what was meant. */
-export function patternWarning(comparison: Comparison): string {
+export function formatPatternWarning(comparison: FieldComparison): string {
   const { read, operator, text } = comparison;
-  const method = methodFor(comparison);
+  const method = suggestMethod(comparison);
   const call = operator === "@in" ? `exists(it, it.${method})` : method;
   const instead = `${operator === "_!=_" ? "!" : ""}${read.spelling}.${call}`;
   const quoting = operator === "_!=_" ? ", and quote the entire expression" : "";
-  return `${printable(text)} is a literal string here, not a pattern, so it never matches ${read.spelling}. Use ${instead}${quoting}.`;
+  return `${quotePrintable(text)} is a literal string here, not a pattern, so it never matches ${read.spelling}. Use ${instead}${quoting}.`;
 }
 
-function methodFor({ operator, text }: Comparison): string {
+function suggestMethod({ operator, text }: FieldComparison): string {
   const start = operator === "endsWith" || operator === "contains" ? "" : "^";
   const end = operator === "startsWith" || operator === "contains" ? "" : "$";
-  const matches = (pattern: string) => `matches(${printable(start + (pattern.includes("|") ? `(${pattern})` : pattern) + end)})`;
-  if (/[$^]/.test(text.replaceAll("[^", ""))) return `matches(${printable(text)})`;
+  const matches = (pattern: string) =>
+    `matches(${quotePrintable(start + (pattern.includes("|") ? `(${pattern})` : pattern) + end)})`;
+  if (/[$^]/.test(text.replaceAll("[^", ""))) return `matches(${quotePrintable(text)})`;
   const isRegularExpression = /[\\+(]|\.\*/.test(text) && !text.startsWith("*");
   if (isRegularExpression) return matches(text);
   const [, before, word, after] = /^(\**)([^*?|[]+)(\**)$/.exec(text) ?? [];
   if (word === undefined) return matches(text.replaceAll(".", "[.]").replaceAll("?", ".").replaceAll(/\*+/g, ".*"));
-  if (before === "" && start !== "") return `startsWith(${printable(word)})`;
-  return `${after === "" && end !== "" ? "endsWith" : "contains"}(${printable(word)})`;
+  if (before === "" && start !== "") return `startsWith(${quotePrintable(word)})`;
+  return `${after === "" && end !== "" ? "endsWith" : "contains"}(${quotePrintable(word)})`;
 }

@@ -1,28 +1,28 @@
 import { type CelEnv, celList, isCelError, isCelList, parse } from "@bufbuild/cel";
 import type { ConditionMeter } from "./condition-meter.ts";
 
-export type Parsed = ReturnType<typeof parse>;
-type Expression = Parsed["expr"];
+export type ParsedCel = ReturnType<typeof parse>;
+type Expression = ParsedCel["expr"];
 type Functions = NonNullable<ReturnType<CelEnv["funcs"]["find"]>>;
 type Value = Parameters<Functions["call"]>[2][number];
 
 /** The function that `meterLoops` inserts. CEL has no function of this name. */
-const turn = "_turn_";
+const iterationFunction = "_turn_";
 /** Measured costs, in steps. */
 const stepsOfError = 40;
 const stepsOfTime = 40;
 const stepsOfZone = 500;
 
 /** The environment, with every call counted before it is made. */
-export function meteredEnvironment(plain: CelEnv, meter: ConditionMeter): CelEnv {
+export function createMeteredEnvironment(plain: CelEnv, meter: ConditionMeter): CelEnv {
   const find = (name: string): Functions | undefined => {
-    const functions = plain.funcs.find(name === turn ? "dyn" : name);
+    const functions = plain.funcs.find(name === iterationFunction ? "dyn" : name);
     if (functions === undefined) return undefined;
-    return withOwn(functions, {
+    return overrideProperties(functions, {
       call(id, target, args) {
         const values = target === undefined ? args : [target, ...args];
         const [one, other] = values;
-        if (name === turn) {
+        if (name === iterationFunction) {
           meter.charge(Number(one));
           return true;
         }
@@ -35,7 +35,7 @@ export function meteredEnvironment(plain: CelEnv, meter: ConditionMeter): CelEnv
       },
     });
   };
-  return withOwn(plain, { funcs: withOwn(plain.funcs, { find }) });
+  return overrideProperties(plain, { funcs: overrideProperties(plain.funcs, { find }) });
 }
 
 function chargeCall(meter: ConditionMeter, name: string, values: readonly Value[]): void {
@@ -58,10 +58,10 @@ function chargeCall(meter: ConditionMeter, name: string, values: readonly Value[
 export function meterLoops(expression: Expression): number {
   const { exprKind } = expression;
   let count = 1;
-  for (const it of partsOf(expression)) count += meterLoops(it);
+  for (const it of listSubexpressions(expression)) count += meterLoops(it);
   if (exprKind.case !== "comprehensionExpr") return count;
   const { value } = exprKind;
-  const counted = parse(`${turn}(${count}) && true`).expr.exprKind;
+  const counted = parse(`${iterationFunction}(${count}) && true`).expr.exprKind;
   if (counted.case === "callExpr" && value.loopCondition !== undefined) {
     counted.value.args[1] = value.loopCondition;
     value.loopCondition = { ...value.loopCondition, exprKind: counted };
@@ -70,7 +70,7 @@ export function meterLoops(expression: Expression): number {
 }
 
 /** The direct subexpressions. */
-export function partsOf({ exprKind }: Expression): readonly Expression[] {
+export function listSubexpressions({ exprKind }: Expression): readonly Expression[] {
   const parts = (): readonly (Expression | undefined)[] => {
     switch (exprKind.case) {
       case "selectExpr":
@@ -92,7 +92,7 @@ export function partsOf({ exprKind }: Expression): readonly Expression[] {
   return parts().filter((it) => it !== undefined);
 }
 
-/** A view of `base` in which the properties of `own` are replaced. */
-function withOwn<Base extends object>(base: Base, own: Partial<Base>): Base {
-  return Object.create(base, Object.getOwnPropertyDescriptors(own)) as Base;
+/** A view of `base` in which the properties of `overrides` are replaced. */
+function overrideProperties<Base extends object>(base: Base, overrides: Partial<Base>): Base {
+  return Object.create(base, Object.getOwnPropertyDescriptors(overrides)) as Base;
 }

@@ -1,7 +1,7 @@
 import { RE2JS } from "@bufbuild/re2";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { patternSize } from "./pattern-size.ts";
+import { estimatePatternSize } from "./pattern-size.ts";
 
 test.each([
   ["shop-.*", 8],
@@ -11,13 +11,13 @@ test.each([
   ["\\Q(a){9}\\E", 10],
   ["[(){9}]", 7],
 ])("%s has at most %i steps", (pattern, size) => {
-  expect(patternSize(pattern)).toBe(size);
+  expect(estimatePatternSize(pattern)).toBe(size);
 });
 
 test("if case is ignored, the characters of a non-ASCII range count", () => {
-  expect(patternSize("[A-\\x{1e900}]")).toBeLessThan(20);
-  expect(patternSize("(?i)[A-\\x{1e900}]")).toBeGreaterThan(5_000);
-  expect(patternSize("(?i)[a-z0-9_\\-\\.]")).toBeLessThan(20);
+  expect(estimatePatternSize("[A-\\x{1e900}]")).toBeLessThan(20);
+  expect(estimatePatternSize("(?i)[A-\\x{1e900}]")).toBeGreaterThan(5_000);
+  expect(estimatePatternSize("(?i)[a-z0-9_\\-\\.]")).toBeLessThan(20);
 });
 
 test("no pattern that RE2 accepts has more steps than estimated", () => {
@@ -30,7 +30,7 @@ test("no pattern that RE2 accepts has more steps than estimated", () => {
   let compiled = 0;
   fc.assert(
     fc.property(patterns, (pattern) => {
-      const size = patternSize(pattern);
+      const size = estimatePatternSize(pattern);
       if (size > 5_000) return;
       let matcher: RE2JS;
       try {

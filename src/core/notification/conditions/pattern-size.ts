@@ -21,7 +21,7 @@ const lastFolded = 0x1_e9_43;
  * An upper bound for the steps in RE2's program for a pattern. RE2 expands repetitions: `(ab){3}` becomes `ababab`. Computed
  * without compiling, because compiling takes about 10 µs for each step.
  */
-export function patternSize(pattern: string): number {
+export function estimatePatternSize(pattern: string): number {
   const isFolded = ignoresCase.test(pattern);
   /** The size of each open group. */
   const sums = [0];
@@ -47,28 +47,28 @@ export function patternSize(pattern: string): number {
       add(added);
     } else {
       last = token.startsWith("\\Q") ? token.length : 1;
-      add(sizeOf(token, isFolded));
+      add(estimateTokenSize(token, isFolded));
     }
   }
   return sums.reduce((sum, it) => sum + it, 0);
 }
 
 /** The cost of reading one token. RE2 reads a character class only once, however often it is repeated. */
-function sizeOf(token: string, isFolded: boolean): number {
-  const ofClasses = [...token.matchAll(unicodeClasses)].length * unicodeClassSize;
-  if (!isFolded || !token.startsWith("[")) return token.length + ofClasses;
+function estimateTokenSize(token: string, isFolded: boolean): number {
+  const classesSize = [...token.matchAll(unicodeClasses)].length * unicodeClassSize;
+  if (!isFolded || !token.startsWith("[")) return token.length + classesSize;
   const ends = [...token.matchAll(ranges)].map(({ groups }) => groups?.["end"] ?? "");
-  const letters = ends.reduce((sum, it) => sum + Math.max(0, lastCodePoint(it) - 0x7f), 0);
-  return token.length + ofClasses + letters / foldedCharactersPerStep;
+  const letters = ends.reduce((sum, it) => sum + Math.max(0, getLastCodePoint(it) - 0x7f), 0);
+  return token.length + classesSize + letters / foldedCharactersPerStep;
 }
 
-function lastCodePoint(end: string): number {
+function getLastCodePoint(end: string): number {
   if (/^\\[x0-7]/u.test(end)) return lastFolded;
   return Math.min(lastFolded, end.codePointAt(end.length > 2 || end.startsWith("\\") ? 1 : 0) ?? 0);
 }
 
 /** True if RE2 takes the text as a pattern. */
-export function isPattern(pattern: string): boolean {
+export function isValidPattern(pattern: string): boolean {
   try {
     RE2JS.compile(pattern);
     return true;

@@ -1,5 +1,5 @@
 import manifest from "../../../../package.json" with { type: "json" };
-import { needsAttention, outcomeEvents, type Preset, progressEvents } from "./preset.ts";
+import { needsAttentionCel, outcomeEvents, type Preset, progressEvents } from "./preset.ts";
 
 // A title is written outside its link, because Discord escapes nothing in a link's label and shows the backslashes.
 // allowed_mentions disables all mentions but those of the authors and of the group.
@@ -21,7 +21,7 @@ export const discord: Preset = {
   description: "a message in a Discord channel",
   events: outcomeEvents,
   joins: "message",
-  group: { pattern: /^\d{1,20}$/, wanted: 'a role ID in quotes, such as "123456789012345678"' },
+  group: { pattern: /^\d{1,20}$/, expected: 'a role ID in quotes, such as "123456789012345678"' },
   webhook: {
     // Without this, Discord answers before it has saved the message. It then reports no error, and gives no id for an edit.
     query: { wait: "true" },
@@ -40,6 +40,6 @@ export const discordOneMessage: Preset = {
     ...discord.webhook,
     remember: { id: "answer.id" },
     // A webhook cannot reply, so the second request is a message of its own.
-    followUp: { requests: [{ method: "PATCH", path: "messages/{{remembered.id}}" }, { when: needsAttention }] },
+    followUp: { requests: [{ method: "PATCH", path: "messages/{{remembered.id}}" }, { when: needsAttentionCel }] },
   },
 };

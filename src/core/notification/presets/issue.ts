@@ -1,4 +1,4 @@
-import { eventsOfTroubles } from "../../app/troubles.ts";
+import { listProblemEvents } from "../../app/problem-kinds.ts";
 import type { Preset } from "./preset.ts";
 
 const body = String.raw`{
@@ -12,7 +12,7 @@ const body = String.raw`{
 export const issue: Preset = {
   service: "issue",
   description: "an issue on Gitea or GitHub that is opened on failure and closed on recovery",
-  events: eventsOfTroubles((it) => it.begins === "AppFailed"),
+  events: listProblemEvents((it) => it.begins === "AppFailed"),
   when: "rollout.failure != null || endsFailure",
   webhook: {
     body,

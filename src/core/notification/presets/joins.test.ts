@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { DestinationConfig } from "../../destination/kinds.ts";
-import { joinsOf } from "./joins.ts";
+import { getPresetJoinMode } from "./joins.ts";
 
 /** As `signalman preset pagerduty` of 0.5.0 printed it. */
 const body = `{
@@ -17,5 +17,5 @@ const body = `{
 `;
 
 test("a copy of the PagerDuty preset of 0.5.0 still opens one alert for one cause", () => {
-  expect(joinsOf({ type: "webhook", url: "", body, followUp: null } as DestinationConfig)).toBe("alert");
+  expect(getPresetJoinMode({ type: "webhook", url: "", body, followUp: null } as DestinationConfig)).toBe("alert");
 });

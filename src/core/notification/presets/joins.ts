@@ -3,8 +3,8 @@ import type { Preset } from "./preset.ts";
 import { presets } from "./presets.ts";
 
 const byBody = new Map(
-  Object.values(presets).flatMap(({ webhook, formerBody = webhook.body, joins }) =>
-    joins ? [webhook.body, formerBody].map((body) => [body, joins] as const) : [],
+  Object.values(presets).flatMap(({ webhook, legacyBody = webhook.body, joins }) =>
+    joins ? [webhook.body, legacyBody].map((body) => [body, joins] as const) : [],
   ),
 );
 
@@ -12,7 +12,7 @@ const byBody = new Map(
  * What the apps of one cause share at this destination; undefined if nothing. Only a shipped body is known to be read by people.
  * Any other may rely on `gitRepo`, `stream` and `sequence`, and a thread belongs to one stream.
  */
-export function joinsOf(config: DestinationConfig): Preset["joins"] {
+export function getPresetJoinMode(config: DestinationConfig): Preset["joins"] {
   return isWebhook(config) && config.followUp === null && config.perCommit !== true ? byBody.get(config.body) : undefined;
 }
 
@@ -20,7 +20,13 @@ export function joinsOf(config: DestinationConfig): Preset["joins"] {
  * The same for news about clusters and repositories. A preset that edits its messages joins that too, unless the user has
  * listed the events.
  */
-export function joinsOfNews({ config, hasPresetEvents }: { config: DestinationConfig; hasPresetEvents?: true }): Preset["joins"] {
+export function getEventJoinMode({
+  config,
+  hasPresetEvents,
+}: {
+  config: DestinationConfig;
+  hasPresetEvents?: true;
+}): Preset["joins"] {
   const isOfPreset = hasPresetEvents === true && isWebhook(config);
-  return isOfPreset ? byBody.get(config.body) : joinsOf(config);
+  return isOfPreset ? byBody.get(config.body) : getPresetJoinMode(config);
 }

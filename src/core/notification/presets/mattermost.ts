@@ -1,4 +1,4 @@
-import { needsAttention, outcomeEvents, type Preset, progressEvents } from "./preset.ts";
+import { needsAttentionCel, outcomeEvents, type Preset, progressEvents } from "./preset.ts";
 
 /** Mattermost renders Markdown, so `md` escapes each text. */
 const message = String.raw`"**{{md brief.headline}}**
@@ -13,7 +13,7 @@ export const mattermost: Preset = {
   description: "a message in a Mattermost channel, through an incoming webhook",
   events: outcomeEvents,
   joins: "message",
-  group: { pattern: /^[\w.-]+$/, wanted: "a group name, such as on-call" },
+  group: { pattern: /^[\w.-]+$/, expected: "a group name, such as on-call" },
   // The user name applies only if the System Console lets integrations override it.
   webhook: { body: `{ "username": "Fleet", "text": ${message} }\n` },
   example: { urlSecretRef: { name: "mattermost", key: "url" } },
@@ -45,7 +45,7 @@ export const mattermostOneMessage: Preset = {
       lostWhen: 'status in [403, 404] || answer.id == "api.post.update_post.permissions_time_limit.app_error"',
       requests: [
         { method: "PUT", path: "{{remembered.id}}/patch", body: `{ "message": ${message} }\n` },
-        { when: needsAttention, body: reply },
+        { when: needsAttentionCel, body: reply },
       ],
     },
   },

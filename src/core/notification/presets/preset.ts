@@ -1,9 +1,9 @@
 import type { FollowUp, FollowUpRequest } from "../../destination/kinds/webhook-config.ts";
-import { eventsOfTroubles } from "../../app/troubles.ts";
+import { listProblemEvents } from "../../app/problem-kinds.ts";
 import type { EventType } from "../../event-schema/event-types.ts";
 
 /**
- * A preset holds the fields that a user would otherwise write for one service. `withPreset` fills them in, and the result is an
+ * A preset holds the fields that a user would otherwise write for one service. `applyPreset` fills them in, and the result is an
  * ordinary webhook.
  *
  * Two things may never change in a released preset. An alert is resolved only under the key that opened it. A chat message or an
@@ -15,10 +15,10 @@ export interface Preset {
   /** What the receiver gets, for the list of presets. */
   readonly description: string;
   readonly events: readonly EventType[];
-  /** What the apps of one cause share, also across GitRepos. Read it with `joinsOf`. */
+  /** What the apps of one cause share, also across GitRepos. Read it with `getPresetJoinMode`. */
   readonly joins?: "message" | "alert";
   /** The body of release 0.5.0, if it has changed since. A copy of it is still joined. */
-  readonly formerBody?: string;
+  readonly legacyBody?: string;
   /** The preset's own condition. If the user writes a `when` too, both must be true. */
   readonly when?: string;
   /** The default timing for this destination. It does not change the Notification's other destinations. */
@@ -27,13 +27,13 @@ export interface Preset {
   readonly group?: {
     readonly pattern: RegExp;
     /** The end of the message "Write …". */
-    readonly wanted: string;
+    readonly expected: string;
     /** Set if no person's id has this form. */
     readonly isDistinct?: true;
   };
   readonly webhook: SuppliedFields;
   /** The fields that the user must write, with sample values. */
-  readonly example: UsersFields;
+  readonly example: UserFields;
 }
 
 interface SuppliedFields {
@@ -47,7 +47,7 @@ interface SuppliedFields {
   readonly followUp?: Partial<Pick<FollowUp, "per" | "lostWhen">> & { readonly requests: Partial<FollowUpRequest>[] };
 }
 
-interface UsersFields {
+interface UserFields {
   readonly url?: string;
   readonly urlSecretRef?: SecretKey;
   readonly channel?: string;
@@ -64,10 +64,10 @@ interface SecretKey {
 }
 
 /** The events of a chat that gets a new message for each outcome. */
-export const outcomeEvents = ["AppDeployed", "AppRolledBack", ...eventsOfTroubles()] as const;
+export const outcomeEvents = ["AppDeployed", "AppRolledBack", ...listProblemEvents()] as const;
 
 /** The events of a chat whose message is edited as the rollout goes on. */
 export const progressEvents = ["AppDeploying", "AppWaiting", ...outcomeEvents] as const;
 
 /** The condition for a new post in addition to an edit. An edit notifies nobody, so a warning or a failure needs both. */
-export const needsAttention = 'rollout.failure != null || type == "AppWarning"';
+export const needsAttentionCel = 'rollout.failure != null || type == "AppWarning"';

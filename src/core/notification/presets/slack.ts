@@ -1,4 +1,4 @@
-import { needsAttention, outcomeEvents, type Preset, progressEvents } from "./preset.ts";
+import { needsAttentionCel, outcomeEvents, type Preset, progressEvents } from "./preset.ts";
 
 /** The field `text` is what a phone's notification shows. */
 const text = '"text": "{{slack brief.text}}"';
@@ -23,7 +23,7 @@ export const slack: Preset = {
   description: "a message in a Slack channel, through an incoming webhook",
   events: outcomeEvents,
   joins: "message",
-  group: { pattern: /^S[A-Z0-9]+$/, wanted: "a user group ID, such as S0123456789", isDistinct: true },
+  group: { pattern: /^S[A-Z0-9]+$/, expected: "a user group ID, such as S0123456789", isDistinct: true },
   webhook: {
     body: `{
   ${newMessage}
@@ -90,7 +90,7 @@ export const slackOneMessage: Preset = {
       lostWhen: `answer.error in ["${lostErrors.join('", "')}"]`,
       requests: [
         { path: "/api/chat.update", body: edit },
-        { when: needsAttention, body: reply },
+        { when: needsAttentionCel, body: reply },
       ],
     },
   },

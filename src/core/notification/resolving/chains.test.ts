@@ -7,7 +7,7 @@ import {
   rulesOf,
 } from "../../../../test/modules/notifications/make-notification.ts";
 import type { Rule } from "../rule.ts";
-import { repositoryPolicy } from "./repository-policy.ts";
+import { createRepositoryPolicy } from "./repository-policy.ts";
 import { resolveRules } from "./resolve.ts";
 
 const at = (path: string) => `url: "https://example.com/${path}"`;
@@ -40,10 +40,10 @@ test.each([
     upper,
   ];
   const resolution = resolveRules(all);
-  expect([resolution.problems, resolution.rulesOf(gitRepo()).problems]).toEqual([[], []]);
+  expect([resolution.problems, resolution.getRules(gitRepo()).problems]).toEqual([[], []]);
   expect(shown(rulesOf(all))).toEqual(["PUT /ours ours"]);
   expect(shown(rulesOf(all, { name: "pay" }))).toEqual(["POST /ours ours"]);
-  expect(shown(resolution.clusterRulesOf("fleet-default"))).toEqual(["POST /ours ours"]);
+  expect(shown(resolution.getClusterRules("fleet-default"))).toEqual(["POST /ours ours"]);
   expect(shown(rulesOf(all, { namespace: "fleet-local" }))).toEqual(["POST /all all"]);
 });
 
@@ -64,14 +64,14 @@ test("an override of nothing sends nothing, and says so", () => {
 
 test("an override waits while its default is invalid", () => {
   const resolution = resolveRules([override("a", [hook(at("own"))])], {}, [upper.identity]);
-  expect(resolution.rulesOf(gitRepo()).rules.map((it) => it.suspended)).toEqual([true]);
+  expect(resolution.getRules(gitRepo()).rules.map((it) => it.suspended)).toEqual([true]);
   expect(resolution.problems.map((it) => it.problem.message)).toEqual([expect.stringContaining("is invalid")]);
 });
 
 test("an override of one GitRepo gets the events of clusters only for a destination that has none", () => {
   const asking = (name: string) => `{ name: ${name}, events: [ClusterOffline], webhook: { ${at(name)} } }`;
   const all = [upper, override("a", [forShop, `destinations: [${asking("d")}, ${asking("more")}]`])];
-  expect(shown(resolveRules(all).clusterRulesOf("fleet-default"))).toEqual(["POST /all all", "POST /more -"]);
+  expect(shown(resolveRules(all).getClusterRules("fleet-default"))).toEqual(["POST /all all", "POST /more -"]);
 });
 
 test.each([
@@ -82,8 +82,8 @@ test.each([
   [token("name: own"), "method: PUT", "PUT /all own", []],
 ])("a tenant with %s above %s sends %s", (wide, narrow, sent, warned) => {
   const all = [upper, override("wide", [hook(wide)], "team"), override("narrow", [forShop, hook(narrow)], "team")];
-  const resolution = resolveRules(all, { policy: repositoryPolicy([]) });
-  expect(shown(resolution.rulesOf(gitRepo({ namespace: "team" })).rules)).toEqual([sent]);
+  const resolution = resolveRules(all, { policy: createRepositoryPolicy([]) });
+  expect(shown(resolution.getRules(gitRepo({ namespace: "team" })).rules)).toEqual([sent]);
   expect(resolution.problems.map((it) => it.notification.name)).toEqual(warned);
 });
 

@@ -1,14 +1,14 @@
-import { hostKinds, placeName, isOnHost } from "../../destination/kinds.ts";
+import { hostKinds, formatMarkName, isOnHost } from "../../destination/kinds.ts";
 import { parseRepository } from "../../git/parse-repository.ts";
-import type { CommitPlace } from "../../destination/kind.ts";
+import type { MarkScope } from "../../destination/kind.ts";
 import type { SelectedGitRepo } from "./match.ts";
 import type { NotificationProblem } from "../schema/notification.ts";
-import { contextKey } from "../../destination/status-context.ts";
-import { type NotificationIdentity, type Origin, type Rule, type TargetSet, authorOf } from "../rule.ts";
-import { type IsOwnHost, siteOf } from "../../destination/account.ts";
-import { traitsOf } from "../../destination/traits.ts";
+import { getContextKey } from "../../destination/status-context.ts";
+import { type NotificationIdentity, type FieldOrigin, type Rule, type TargetSet, getRuleAuthor } from "../rule.ts";
+import { type IsOwnHost, getAccountUrls } from "../../destination/account.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
 
-export interface Settled {
+export interface ResolvedRules {
   readonly rules: readonly Rule[];
   readonly problems: readonly RuleProblem[];
 }
@@ -25,92 +25,98 @@ export interface RuleProblem extends NotificationProblem {
  * A final destination wins, then the oldest Notification. At equal age, kind, namespace and name decide, then the order of
  * destinations. Suspended rules and rules for another server do not compete.
  */
-export function settleContexts(
+export function resolveContextConflicts(
   rules: readonly Rule[],
   gitRepo: SelectedGitRepo,
   { isOwnHost, installation }: { isOwnHost: IsOwnHost; installation: string },
-): Settled {
-  const rivals = rules
-    .filter((it) => (isHistory(it) && !it.suspended) || claimedNameOf(it, gitRepo, isOwnHost) !== "")
-    .sort(byAge);
+): ResolvedRules {
+  const competitors = rules
+    .filter((it) => (isHistoryRule(it) && !it.suspended) || getClaimedMarkName(it, gitRepo, isOwnHost) !== "")
+    .sort(compareRulePriority);
   const winners = new Map<string, Rule>();
   const losers = new Set<Rule>();
   const problems: RuleProblem[] = [];
-  for (const rule of rivals) {
-    const place = markNameOf(rule, gitRepo);
-    const key = isHistory(rule) ? `history ${rule.target}` : `mark ${contextKey(installation, place)}`;
+  for (const rule of competitors) {
+    const markName = getRuleMarkName(rule, gitRepo);
+    const key = isHistoryRule(rule) ? `history ${rule.target}` : `mark ${getContextKey(installation, markName)}`;
     const winner = winners.get(key);
     if (winner === undefined) winners.set(key, rule);
     else {
       losers.add(rule);
-      problems.push(conflictOf(rule, { winner, gitRepo, place, other: null }));
+      problems.push(buildConflictProblem(rule, { winner, gitRepo, markName, other: null }));
     }
   }
   return losers.size === 0 ? { rules, problems } : { rules: rules.filter((it) => !losers.has(it)), problems };
 }
 
 /** The name of a rule's marks on the commits of a GitRepo; "" if they cannot collide with other marks. */
-export function markNameOf({ config, target }: Rule, gitRepo: CommitPlace["gitRepo"]): string {
-  return placeName(config, { gitRepo, target });
+export function getRuleMarkName({ config, target }: Rule, gitRepo: MarkScope["gitRepo"]): string {
+  return formatMarkName(config, { gitRepo, target });
 }
 
-/** Like `markNameOf`, but "" if the rule cannot write now: it is suspended, or its server does not host the repository. */
-export function claimedNameOf(rule: Rule, gitRepo: SelectedGitRepo, isOwnHost: IsOwnHost): string {
-  return rule.suspended ? "" : nameOnHostOf(rule, gitRepo, isOwnHost);
+/** Like `getRuleMarkName`, but "" if the rule cannot write now: it is suspended, or its server does not host the repository. */
+export function getClaimedMarkName(rule: Rule, gitRepo: SelectedGitRepo, isOwnHost: IsOwnHost): string {
+  return rule.suspended ? "" : getHostedMarkName(rule, gitRepo, isOwnHost);
 }
 
-/** Like `markNameOf`, but "" if the rule's server does not host the repository. */
-export function nameOnHostOf(rule: Rule, gitRepo: SelectedGitRepo, isOwnHost: IsOwnHost): string {
+/** Like `getRuleMarkName`, but "" if the rule's server does not host the repository. */
+export function getHostedMarkName(rule: Rule, gitRepo: SelectedGitRepo, isOwnHost: IsOwnHost): string {
   const repository = parseRepository(gitRepo.repo);
   if (repository === null) return "";
-  const isThere = siteOf(rule.account)?.hosts.has(repository.host) ?? isOwnHost(repository.host);
-  return isThere ? markNameOf(rule, gitRepo) : "";
+  const isHosted = getAccountUrls(rule.account)?.hosts.has(repository.host) ?? isOwnHost(repository.host);
+  return isHosted ? getRuleMarkName(rule, gitRepo) : "";
 }
 
-export function isHistory({ config }: Rule): boolean {
-  return traitsOf(config.type).keepsRollouts === true;
+export function isHistoryRule({ config }: Rule): boolean {
+  return getDestinationTraits(config.type).keepsRollouts === true;
 }
 
-export function isGate({ config }: Rule): boolean {
+export function isGateRule({ config }: Rule): boolean {
   return "healthyForMs" in config;
 }
 
 /** Where a problem with the name of the rule's marks is shown: at the name, which an override may have set. */
-export function placeOfProblem(rule: Rule): Origin {
-  return rule.namedAt ?? { notification: authorOf(rule), path: ["spec", "destinations"] };
+export function getMarkNameOrigin(rule: Rule): FieldOrigin {
+  return rule.namedAt ?? { notification: getRuleAuthor(rule), path: ["spec", "destinations"] };
 }
 
 /** Names what the rule writes, for an error message: `the commit status "fleet/fleet-default/shop"`. */
-function nameOfPlace(rule: Rule, place: string): string {
+function describeMark(rule: Rule, markName: string): string {
   const { config } = rule;
-  if (isHistory(rule)) return "the history";
+  if (isHistoryRule(rule)) return "the history";
   const noun = isOnHost(config) ? (hostKinds[config.type].naming?.noun ?? "") : "";
-  return `the ${noun} "${place}"`;
+  return `the ${noun} "${markName}"`;
 }
 
 interface Conflict {
   readonly winner: Rule;
   readonly gitRepo: SelectedGitRepo;
-  readonly place: string;
+  readonly markName: string;
   /** The other GitRepo of the repository that owns the name; null if `gitRepo` itself owns it. */
   readonly other: Pick<SelectedGitRepo, "namespace" | "name"> | null;
 }
 
 /** The problem that is reported for the rule that lost the name. */
-export function conflictOf(rule: Rule, { winner, gitRepo: { namespace, name }, place, other }: Conflict): RuleProblem {
+export function buildConflictProblem(
+  rule: Rule,
+  { winner, gitRepo: { namespace, name }, markName, other }: Conflict,
+): RuleProblem {
   const { notification } = rule;
-  const isAmongTargets = other === null && rule.target !== winner.target && nameOf(notification) === nameOf(winner.notification);
+  const isAmongTargets =
+    other === null &&
+    rule.target !== winner.target &&
+    formatNotificationName(notification) === formatNotificationName(winner.notification);
   const where = other === null ? "" : ` for GitRepo ${other.namespace}/${other.name} of the same repository`;
   const field = other?.namespace === namespace ? "gitRepo.name" : "gitRepo.namespace and gitRepo.name";
   const remedy = isAmongTargets
     ? "Add {{target.name}} to the context to make it unique for each target."
     : `${other === null ? "Keep one of them" : `Add ${field} to the context`}, or select other GitRepos.`;
-  const writer = isAmongTargets ? "" : `${nameOf(authorOf(winner))}, `;
+  const writer = isAmongTargets ? "" : `${formatNotificationName(getRuleAuthor(winner))}, `;
   const message =
-    `Destination "${rule.destination}"${ofTarget(rule)} is skipped for GitRepo ${namespace}/${name}: ${writer}destination ` +
-    `"${winner.destination}"${ofTarget(winner)} already writes ${nameOfPlace(winner, place)}${where}. ${remedy}${other === null ? overrideHint(rule, winner) : ""}`;
+    `Destination "${rule.destination}"${formatTargetSuffix(rule)} is skipped for GitRepo ${namespace}/${name}: ${writer}destination ` +
+    `"${winner.destination}"${formatTargetSuffix(winner)} already writes ${describeMark(winner, markName)}${where}. ${remedy}${other === null ? formatOverrideHint(rule, winner) : ""}`;
   return {
-    notification: placeOfProblem(rule).notification,
+    notification: getMarkNameOrigin(rule).notification,
     problem: { code: "ContextConflict", path: ["spec", "destinations"], message },
     ...(isOutsideTargets(rule) && { outsideOf: rule.targets }),
   };
@@ -120,7 +126,7 @@ export function conflictOf(rule: Rule, { winner, gitRepo: { namespace, name }, p
  * The hint for a Notification that conflicts with a ClusterNotification. Its author probably meant to override the
  * ClusterNotification.
  */
-function overrideHint({ notification: own }: Rule, { notification, destination, isFinal }: Rule): string {
+function formatOverrideHint({ notification: own }: Rule, { notification, destination, isFinal }: Rule): string {
   if (isFinal || own.kind !== "Notification" || notification.kind !== "ClusterNotification") return "";
   return ` To override it, set "overrides: ${notification.name}" and name the destination "${destination}".`;
 }
@@ -130,21 +136,21 @@ function isOutsideTargets({ target, targets }: Rule): boolean {
   return target === "" && targets.targets.length > 1;
 }
 
-function ofTarget(rule: Rule): string {
+function formatTargetSuffix(rule: Rule): string {
   if (rule.target !== "") return ` of target "${rule.target}"`;
   return isOutsideTargets(rule) ? " of the unnamed target" : "";
 }
 
 /** Negative if the first argument has priority. */
-export function byAge(one: Rule, other: Rule): number {
+export function compareRulePriority(one: Rule, other: Rule): number {
   if (one.isFinal !== other.isFinal) return one.isFinal ? -1 : 1;
   const byCreation = one.creationMs - other.creationMs;
   if (byCreation !== 0) return byCreation;
-  const [left, right] = [nameOf(one.notification), nameOf(other.notification)];
+  const [left, right] = [formatNotificationName(one.notification), formatNotificationName(other.notification)];
   return left < right ? -1 : left > right ? 1 : 0;
 }
 
 /** `Notification fleet-default/deployments`. */
-export function nameOf({ kind, namespace, name }: NotificationIdentity): string {
+export function formatNotificationName({ kind, namespace, name }: NotificationIdentity): string {
   return `${kind} ${namespace === "" ? name : `${namespace}/${name}`}`;
 }

@@ -9,5 +9,5 @@ export interface ContextOwner {
   readonly gitRepo: GitRepoRecord;
 }
 
-/** The owners of one repository's contested names, by `contextKey`. */
+/** The owners of one repository's contested names, by `getContextKey`. */
 export type ContextOwners = ReadonlyMap<string, ContextOwner>;

@@ -28,20 +28,20 @@ test.each([
   const override = notification(`{ ${spec} }`, { namespace });
   expect(gatesOf(platform, override)).toEqual(gatesOf(platform));
   expect(gatesOf(platform)).toHaveLength(2);
-  const { problems } = resolveRules([platform, override]).rulesOf(gitRepo({ namespace }));
+  const { problems } = resolveRules([platform, override]).getRules(gitRepo({ namespace }));
   expect(problems.map((it) => [it.notification, it.problem.code, it.problem.path.join(".")])).toEqual([
     [override.identity, "FinalDestination", `spec.${path}`],
   ]);
 });
 
 test("the other destinations can be overridden, without a problem", () => {
-  const { rules, problems } = resolveRules([platform, notification(other, { namespace })]).rulesOf(gitRepo({ namespace }));
+  const { rules, problems } = resolveRules([platform, notification(other, { namespace })]).getRules(gitRepo({ namespace }));
   expect([rules.find((it) => it.destination === "chat")?.order, problems]).toEqual(["every", []]);
 });
 
 test("an override that was never valid mutes nothing", () => {
   const resolution = resolveRules([platform], {}, [{ kind: "Notification", namespace, name: "deployments" }]);
-  const active = resolution.rulesOf(gitRepo({ namespace })).rules.filter((it) => !it.suspended);
+  const active = resolution.getRules(gitRepo({ namespace })).rules.filter((it) => !it.suspended);
   expect(active.map((it) => it.destination)).toEqual(["gate", "gate", "chat", "chat"]);
 });
 
@@ -71,6 +71,6 @@ test.each([
     `{ gitRepos: { names: [shop], selector: { matchLabels: { gated: "yes" } } }, destinations: [${gate}] }`,
   );
   const own = notification(`destinations: [{ name: own, github: { commitStatus: ${commitStatus} } }]`, older);
-  const { rules, problems } = resolveRules([selecting, own]).rulesOf(gitRepo({ namespace, name }));
+  const { rules, problems } = resolveRules([selecting, own]).getRules(gitRepo({ namespace, name }));
   expect([rules.length, problems.map((it) => it.problem.code)]).toEqual([1 - codes.length, codes]);
 });

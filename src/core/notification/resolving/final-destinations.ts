@@ -1,29 +1,29 @@
 import type { Notification, NotificationProblem } from "../schema/notification.ts";
 import type { NotificationIdentity, Problem } from "../rule.ts";
-import type { WrittenSpec, WrittenTarget } from "../schema/written-target.ts";
+import type { LevelSpec, TargetSpec } from "../schema/target-spec.ts";
 
 /** The names of the destinations that are final. One `final: true`, in the spec or in a target, counts for all targets. */
-export function finalNamesOf(spec: WrittenSpec | null): ReadonlySet<string> {
-  const written = [spec, ...(spec?.targets ?? [])].flatMap((it) => it?.destinations ?? []);
-  return new Set(written.filter((it) => it.final === true).map((it) => it.name));
+export function getFinalNames(spec: LevelSpec | null): ReadonlySet<string> {
+  const destinations = [spec, ...(spec?.targets ?? [])].flatMap((it) => it?.destinations ?? []);
+  return new Set(destinations.filter((it) => it.final === true).map((it) => it.name));
 }
 
 /** The fields of a spec or a target that apply to every destination that is not final. */
 const sharedFields = ["suspend", "timing", "modified", "maxOffline", "match"] as const;
 
 /** Finds the fields of the Notification `lower` that cannot change the final destinations of the ClusterNotification `upper`. */
-export function attemptsOnFinal(upper: Notification, lower: Notification): readonly NotificationProblem[] {
-  const names = finalNamesOf(upper.spec);
+export function findFinalOverrideProblems(upper: Notification, lower: Notification): readonly NotificationProblem[] {
+  const names = getFinalNames(upper.spec);
   if (names.size === 0) return [];
-  const spec: WrittenSpec = lower.spec;
+  const spec: LevelSpec = lower.spec;
   const owner = `ClusterNotification ${upper.identity.name}`;
-  const inPlace = (written: Omit<WrittenTarget, "name">, path: Problem["path"]): Omit<Problem, "code">[] => [
-    ...(written.destinations ?? []).flatMap(({ name }, index) => {
+  const checkPart = (part: Omit<TargetSpec, "name">, path: Problem["path"]): Omit<Problem, "code">[] => [
+    ...(part.destinations ?? []).flatMap(({ name }, index) => {
       const message = `Destination "${name}" is final in ${owner}, so this entry has no effect. Remove it, or ask the platform team to make the change.`;
       return names.has(name) ? [{ path: [...path, "destinations", index], message }] : [];
     }),
     ...sharedFields
-      .filter((field) => written[field] !== undefined)
+      .filter((field) => part[field] !== undefined)
       .map((field) => ({
         path: [...path, field],
         message:
@@ -32,15 +32,15 @@ export function attemptsOnFinal(upper: Notification, lower: Notification): reado
       })),
   ];
   return [
-    ...inPlace(spec, ["spec"]),
-    ...(spec.targets ?? []).flatMap((it, index) => inPlace(it, ["spec", "targets", index])),
+    ...checkPart(spec, ["spec"]),
+    ...(spec.targets ?? []).flatMap((it, index) => checkPart(it, ["spec", "targets", index])),
   ].map((it) => ({ notification: lower.identity, problem: { code: "FinalDestination", ...it } }));
 }
 
 /**
  * The problem of a GitRepo whose annotation tries to mute a final destination. It is shown by the GitRepo's override.
  */
-export function attemptByAnnotation(
+export function buildFinalMuteProblem(
   { notification, destination }: { notification: NotificationIdentity; destination: string },
   { namespace, name }: { namespace: string; name: string },
   override: NotificationIdentity,

@@ -8,10 +8,10 @@ export type Glob = (name: string) => boolean;
 export function compileGlob(pattern: string): Glob {
   const [prefix = "", ...rest] = pattern.split("*");
   const suffix = rest.pop();
-  if (suffix === undefined) return (name) => name.length === prefix.length && fitsAt(name, prefix, 0);
+  if (suffix === undefined) return (name) => name.length === prefix.length && matchesAt(name, prefix, 0);
   return (name) => {
     const end = name.length - suffix.length;
-    if (end < prefix.length || !fitsAt(name, prefix, 0) || !fitsAt(name, suffix, end)) return false;
+    if (end < prefix.length || !matchesAt(name, prefix, 0) || !matchesAt(name, suffix, end)) return false;
     let position = prefix.length;
     for (const segment of rest) {
       const found = findFrom(name, segment, { from: position, end });
@@ -23,14 +23,14 @@ export function compileGlob(pattern: string): Glob {
 }
 
 function findFrom(name: string, segment: string, { from, end }: { from: number; end: number }): number {
-  for (let at = from; at + segment.length <= end; at++) if (fitsAt(name, segment, at)) return at;
+  for (let at = from; at + segment.length <= end; at++) if (matchesAt(name, segment, at)) return at;
   return -1;
 }
 
-function fitsAt(name: string, segment: string, at: number): boolean {
+function matchesAt(name: string, segment: string, at: number): boolean {
   for (let index = 0; index < segment.length; index++) {
-    const wanted = segment[index];
-    if (wanted !== "?" && wanted !== name[at + index]) return false;
+    const expected = segment[index];
+    if (expected !== "?" && expected !== name[at + index]) return false;
   }
   return true;
 }

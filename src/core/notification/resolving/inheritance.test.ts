@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { clusterNotification, gitRepo, notification } from "../../../../test/modules/notifications/make-notification.ts";
 import { webhookFieldNames } from "../schema/webhook-schema.ts";
-import { inherit } from "./inheritance.ts";
-import { repositoryPolicy } from "./repository-policy.ts";
+import { applyOverride } from "./inheritance.ts";
+import { createRepositoryPolicy } from "./repository-policy.ts";
 import { resolveRules } from "./resolve.ts";
 
-const policy = repositoryPolicy([
+const policy = createRepositoryPolicy([
   { namespace: "granted", repository: "acme/shop" },
   { namespace: "commenting", repository: "acme/shop", only: "comments" },
 ]);
@@ -31,11 +31,11 @@ function resolved(upper: object, lower: object, { namespace = "team-a", spec = {
     notification(JSON.stringify({ destinations: [{ name: "d", ...lower }], ...spec }), { namespace }),
   ];
   const resolution = resolveRules(levels, { policy });
-  const { rules } = resolution.rulesOf(gitRepo({ namespace }));
+  const { rules } = resolution.getRules(gitRepo({ namespace }));
   const hasSecret = (it: unknown) => JSON.stringify(it).includes("platform-secret");
   return {
     rules,
-    hasSecret: hasSecret(rules) || hasSecret(resolution.clusterRulesOf(namespace)),
+    hasSecret: hasSecret(rules) || hasSecret(resolution.getClusterRules(namespace)),
     targetsWithSecret: rules.filter(hasSecret).map((it) => it.target),
     problems: resolution.problems.map(({ notification, problem }) => `${notification.namespace} ${problem.code}`),
     messages: resolution.problems.map(({ problem }) => `${problem.path.join(".")}: ${problem.message}`),
@@ -73,8 +73,8 @@ describe("a namespace without a grant", () => {
 
   test("inherits nothing secret with a field that is added later", () => {
     const upper = { name: "d", webhook: { url: "https://a.example.com", laterKey: "k" } };
-    const later = { destinations: [{ name: "d", later: 1 }], around: [{ laterInSpec: 1 }], trust: "none" } as const;
-    expect(inherit(upper, later)).toMatchObject({ closed: ["laterInSpec", "later"], withheld: ["webhook.laterKey"] });
+    const later = { destinations: [{ name: "d", later: 1 }], enclosing: [{ laterInSpec: 1 }], trust: "none" } as const;
+    expect(applyOverride(upper, later)).toMatchObject({ closed: ["laterInSpec", "later"], withheld: ["webhook.laterKey"] });
   });
 
   test.each([
@@ -138,7 +138,7 @@ test.each([
   ["team-a", "no repository", undefined],
 ])("the history of %s for %s has a grant: %s", (namespace, repo, isGranted) => {
   const resolution = resolveRules([clusterNotification("destinations: [{ name: h, history: {} }]")], { policy });
-  expect(resolution.rulesOf(gitRepo({ namespace, repo })).rules.map((it) => it.isGranted)).toEqual([isGranted]);
+  expect(resolution.getRules(gitRepo({ namespace, repo })).rules.map((it) => it.isGranted)).toEqual([isGranted]);
 });
 
 test("only a ClusterNotification opens fields, and only those that exist", () => {

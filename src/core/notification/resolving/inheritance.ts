@@ -1,7 +1,7 @@
-import { chosenHost } from "../../destination/written-host.ts";
+import { findConfiguredHost } from "../../destination/host-spec.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
-import { withPreset } from "../schema/with-preset.ts";
-import type { WrittenDestination } from "../schema/written-destination.ts";
+import { applyPreset } from "../schema/apply-preset.ts";
+import type { DestinationSpec } from "../schema/destination-spec.ts";
 import { mergeDestination } from "./merge-destination.ts";
 import type { Trust } from "./repository-policy.ts";
 
@@ -48,21 +48,21 @@ const publicFields: ReadonlySet<string> = new Set([
 ]);
 
 /** What the Notifications of one namespace override in one destination, in one target. */
-export interface Override {
+export interface DestinationOverride {
   /** The highest level first. */
-  readonly destinations: readonly WrittenDestination[];
+  readonly destinations: readonly DestinationSpec[];
   /** The Notifications' specs and targets, whose own fields apply to every destination. */
-  readonly around: readonly (object | undefined)[];
+  readonly enclosing: readonly (object | undefined)[];
   readonly trust: Trust;
   /** What a grant opens if the destination has no `overridable` in this target. Undefined opens all fields. */
   readonly openedByGrant?: readonly string[] | undefined;
 }
 
 export interface Inheritance {
-  readonly whole: WrittenDestination;
+  readonly merged: DestinationSpec;
   /** The fields that the override changes, although they are not open to its namespace, like `webhook.method`. */
   readonly closed: readonly string[];
-  /** The secret fields that `whole` does not inherit because of the changes in `closed`. */
+  /** The secret fields that `merged` does not inherit because of the changes in `closed`. */
   readonly withheld: readonly string[];
 }
 
@@ -70,52 +70,55 @@ export interface Inheritance {
  * Applies an override. The secrets of a ClusterNotification are given for the request that it describes. So an override that
  * changes a closed field inherits none of them. The namespace's own secrets still pass from one of its overrides to the next.
  */
-export function inherit(upper: WrittenDestination, override: Override): Inheritance {
-  const merge = (it: WrittenDestination) => override.destinations.reduce(mergeDestination, it);
-  const closed = closedChanges(upper, override);
-  if (closed.length === 0) return { whole: merge(upper), closed, withheld: [] };
-  const whole = merge(withoutSecrets(upper));
-  const kept = fieldsOf(whole);
-  return { whole, closed, withheld: [...fieldsOf(merge(upper)).keys()].filter((it) => !kept.has(it)) };
+export function applyOverride(upper: DestinationSpec, override: DestinationOverride): Inheritance {
+  const merge = (it: DestinationSpec) => override.destinations.reduce(mergeDestination, it);
+  const closed = findClosedChanges(upper, override);
+  if (closed.length === 0) return { merged: merge(upper), closed, withheld: [] };
+  const merged = merge(stripSecrets(upper));
+  const kept = flattenFields(merged);
+  return { merged, closed, withheld: [...flattenFields(merge(upper)).keys()].filter((it) => !kept.has(it)) };
 }
 
 /**
  * The fields that the override changes although they are closed to its namespace. A grant opens all fields, unless the
  * destination has `overridable` in any target. Repeating the inherited value is not a change.
  */
-function closedChanges(upper: WrittenDestination, { destinations, around, trust, openedByGrant }: Override): readonly string[] {
+function findClosedChanges(
+  upper: DestinationSpec,
+  { destinations, enclosing, trust, openedByGrant }: DestinationOverride,
+): readonly string[] {
   const overridable = upper.overridable ?? (trust === "granted" ? openedByGrant : []);
   if (trust === "platform" || overridable === undefined) return [];
-  const inherited = fieldsOf({ ...upper, webhook: upper.webhook && withPreset(upper.webhook) });
-  const closed = [...around.flatMap((it) => givenIn(it)), ...destinations.flatMap((it) => [...fieldsOf(it)])]
+  const inherited = flattenFields({ ...upper, webhook: upper.webhook && applyPreset(upper.webhook) });
+  const closed = [...enclosing.flatMap((it) => listDefinedFields(it)), ...destinations.flatMap((it) => [...flattenFields(it)])]
     .filter(([field, value]) => !openFields.has(field) && !isSameValue(value, inherited.get(field)))
     .map(([field]) => field)
     .filter((field) => !overridable.includes(field));
   return [...new Set(closed)];
 }
 
-function withoutSecrets(destination: WrittenDestination): WrittenDestination {
-  const host = chosenHost(destination);
-  const publicOf = (fields: object) =>
-    Object.fromEntries(givenIn(fields).filter(([it]) => publicFields.has(it) || it === host?.kind));
+function stripSecrets(destination: DestinationSpec): DestinationSpec {
+  const host = findConfiguredHost(destination);
+  const pickPublic = (fields: object) =>
+    Object.fromEntries(listDefinedFields(fields).filter(([it]) => publicFields.has(it) || it === host?.kind));
   return {
     ...destination,
-    ...(host !== null && { [host.name]: publicOf(host.written) }),
-    ...(destination.webhook !== undefined && { webhook: publicOf(destination.webhook) }),
+    ...(host !== null && { [host.name]: pickPublic(host.spec) }),
+    ...(destination.webhook !== undefined && { webhook: pickPublic(destination.webhook) }),
   };
 }
 
 /** The fields that are merged one by one, by the names that `overridable` has for them. */
-function fieldsOf(destination: WrittenDestination): ReadonlyMap<string, unknown> {
-  const host = chosenHost(destination);
+function flattenFields(destination: DestinationSpec): ReadonlyMap<string, unknown> {
+  const host = findConfiguredHost(destination);
   const groups = new Set(["webhook", "history", ...(host === null ? [] : [host.name, `${host.name}.${host.kind}`])]);
-  const within = (fields: object, prefix: string): readonly (readonly [string, unknown])[] =>
-    givenIn(fields).flatMap(([name, value]) =>
-      groups.has(prefix + name) ? within(value as object, `${prefix}${name}.`) : [[prefix + name, value] as const],
+  const flatten = (fields: object, prefix: string): readonly (readonly [string, unknown])[] =>
+    listDefinedFields(fields).flatMap(([name, value]) =>
+      groups.has(prefix + name) ? flatten(value as object, `${prefix}${name}.`) : [[prefix + name, value] as const],
     );
-  return new Map(within(destination, ""));
+  return new Map(flatten(destination, ""));
 }
 
-function givenIn(fields: object = {}): readonly (readonly [string, unknown])[] {
+function listDefinedFields(fields: object = {}): readonly (readonly [string, unknown])[] {
   return Object.entries(fields).filter(([, value]) => value !== undefined);
 }

@@ -1,5 +1,6 @@
-// Thousands of Notifications each depend on a few others. `indexBy` finds those few, and `memoize` keeps what follows from them.
-// Both go by the identity of objects, which never change. So nothing has to be invalidated, and a result is freed with its inputs.
+// Thousands of Notifications each depend on a few others. `createIndex` finds those few, and `memoize` keeps what follows from
+// them. Both go by the identity of objects, which never change. So nothing has to be invalidated, and a result is freed with its
+// inputs.
 
 interface Memo<Result> {
   next?: WeakMap<object, Memo<Result>>;
@@ -22,22 +23,22 @@ export function memoize<Result>(): (inputs: readonly object[], make: () => Resul
 
 /**
  * Returns a function that finds the items that have any of some keys, in the order of their list. A list is indexed at its first
- * use, so pass the same array each time. `countOf` says how many earlier items have a key.
+ * use, so pass the same array each time. `getCount` says how many earlier items have a key.
  */
-export function indexBy<Item>(
-  keysOf: (item: Item, countOf: (key: string) => number) => readonly string[],
+export function createIndex<Item>(
+  getKeys: (item: Item, getCount: (key: string) => number) => readonly string[],
 ): (all: readonly Item[], keys: readonly string[]) => readonly Item[] {
   const once = memoize<ReadonlyMap<string, readonly number[]>>();
   const build = (all: readonly Item[]) => {
     const index = new Map<string, number[]>();
-    for (const [place, item] of all.entries())
-      for (const key of keysOf(item, (it) => index.get(it)?.length ?? 0))
-        if (index.get(key)?.push(place) === undefined) index.set(key, [place]);
+    for (const [position, item] of all.entries())
+      for (const key of getKeys(item, (it) => index.get(it)?.length ?? 0))
+        if (index.get(key)?.push(position) === undefined) index.set(key, [position]);
     return index;
   };
   return (all, keys) => {
     const index = once([all], () => build(all));
-    const places = new Set(keys.flatMap((it) => index.get(it) ?? []));
-    return [...places].sort((one, other) => one - other).map((it) => all[it] as Item);
+    const positions = new Set(keys.flatMap((it) => index.get(it) ?? []));
+    return [...positions].sort((one, other) => one - other).map((it) => all[it] as Item);
   };
 }

@@ -1,26 +1,26 @@
-import { chosenHost } from "../../destination/written-host.ts";
+import { findConfiguredHost } from "../../destination/host-spec.ts";
 import type { Problem } from "../rule.ts";
 import type { Notification } from "../schema/notification.ts";
-import { placedDestinations } from "../schema/placed-destinations.ts";
-import type { WrittenDestination } from "../schema/written-destination.ts";
-import { levelsAbove, specsOf } from "./chains.ts";
-import { finalNamesOf } from "./final-destinations.ts";
-import { targetSetOf, wholeDestination } from "./target-set.ts";
+import { listSpecDestinations } from "../schema/list-destinations.ts";
+import type { DestinationSpec } from "../schema/destination-spec.ts";
+import { findLevelsAbove, listSpecs } from "./chains.ts";
+import { getFinalNames } from "./final-destinations.ts";
+import { buildTargetSet, getMergedDestination } from "./target-set.ts";
 
 /**
  * Finds the entries that take `auth` away from a destination, in an override or in a target (`mergeDestination`). The other
  * receiver may need none, so the warning is for commands, and does not stay in the Notification's status.
  */
-export function lostAuthOf(own: Notification, all: readonly Notification[]): readonly Problem[] {
-  const above = specsOf(levelsAbove(own, all));
-  const finalNames = finalNamesOf(above[0] ?? null);
+export function findLostAuth(own: Notification, all: readonly Notification[]): readonly Problem[] {
+  const above = listSpecs(findLevelsAbove(own, all));
+  const finalNames = getFinalNames(above[0] ?? null);
   const withoutTargets = [...above, { destinations: own.spec.destinations }];
-  return placedDestinations(own.spec).flatMap(({ written: { name }, target: ownTarget, path }) => {
-    const targets = ownTarget === "" ? targetSetOf(above).targets.map((it) => it.name) : [ownTarget];
+  return listSpecDestinations(own.spec).flatMap(({ configured: { name }, target: ownTarget, path }) => {
+    const targets = ownTarget === "" ? buildTargetSet(above).targets.map((it) => it.name) : [ownTarget];
     const withoutEntry = ownTarget === "" ? above : withoutTargets;
     const [lost] = targets.flatMap((target) => {
-      const place = { target, destination: name };
-      const [before, after] = [withoutEntry, [...above, own.spec]].map((it) => receiverOf(wholeDestination(it, place)));
+      const key = { target, destination: name };
+      const [before, after] = [withoutEntry, [...above, own.spec]].map((it) => describeAuth(getMergedDestination(it, key)));
       return before?.hasAuth && after?.field === before.field && !after.hasAuth ? after.field : [];
     });
     if (lost === undefined || finalNames.has(name)) return [];
@@ -31,8 +31,8 @@ export function lostAuthOf(own: Notification, all: readonly Notification[]): rea
   });
 }
 
-function receiverOf(destination: WrittenDestination | null): { field: string; hasAuth: boolean } {
-  const host = destination && chosenHost(destination);
-  if (host) return { field: host.name, hasAuth: host.written.auth !== undefined };
+function describeAuth(destination: DestinationSpec | null): { field: string; hasAuth: boolean } {
+  const host = destination && findConfiguredHost(destination);
+  if (host) return { field: host.name, hasAuth: host.spec.auth !== undefined };
   return { field: destination?.webhook === undefined ? "" : "webhook", hasAuth: destination?.webhook?.auth !== undefined };
 }

@@ -1,64 +1,64 @@
-import { eventsOf } from "../schema/destination-events.ts";
-import { presetOf } from "../schema/with-preset.ts";
-import { makeWebhookConfig } from "./make-webhook-config.ts";
+import { getDestinationEvents } from "../schema/destination-events.ts";
+import { getDestinationPreset } from "../schema/apply-preset.ts";
+import { buildWebhookConfig } from "./build-webhook-config.ts";
 import type { Notification } from "../schema/notification.ts";
-import type { WrittenDestination } from "../schema/written-destination.ts";
-import type { WrittenTiming } from "../schema/written-target.ts";
-import { accountOf } from "../../destination/account.ts";
-import { type Condition, allOf } from "../conditions/condition.ts";
+import type { DestinationSpec } from "../schema/destination-spec.ts";
+import type { TimingSpec } from "../schema/target-spec.ts";
+import { buildHostAccount } from "../../destination/account.ts";
+import { type CelCondition, combineConditions } from "../conditions/condition.ts";
 import { parseDuration } from "../../fields/duration.ts";
 import { timingDefaults } from "./defaults.ts";
 import type { DestinationConfig, Rule, Target, TargetSet, Timing } from "../rule.ts";
 import { isPager } from "../../destination/receiver.ts";
-import { traitsOf } from "../../destination/traits.ts";
-import { hostConfig } from "../../destination/written-host.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
+import { buildHostConfig } from "../../destination/host-spec.ts";
 
 /** The merged settings of the levels above a destination. */
-export interface RuleFrame {
+export interface RuleSettings {
   readonly generation: number;
   readonly suspend: boolean;
   readonly target: Target;
   readonly targets: TargetSet;
   /** The `timing` that each level writes for the target. Each of them has priority over a preset's timing. */
-  readonly timings: readonly (WrittenTiming | undefined)[];
+  readonly timings: readonly (TimingSpec | undefined)[];
   /** Compiles `when`, with a cache. */
-  readonly conditionOf: (source: string) => Condition;
+  readonly compileCached: (source: string) => CelCondition;
   /** The default namespace for Secrets. */
   readonly namespace: string;
 }
 
-/** A complete destination (see `incompletenessOf`) with every default filled in. */
-export function makeRule(owner: Notification, frame: RuleFrame, destination: WrittenDestination): Rule {
-  const config = configOf(destination, frame.namespace);
-  const { order = traitsOf(config.type).keepsRollouts ? "every" : "latest", suspend = false } = destination;
-  const preset = presetOf(destination);
+/** A complete destination (see `validateMergedDestination`) with every default filled in. */
+export function buildRule(owner: Notification, settings: RuleSettings, destination: DestinationSpec): Rule {
+  const config = buildConfig(destination, settings.namespace);
+  const { order = getDestinationTraits(config.type).keepsRollouts ? "every" : "latest", suspend = false } = destination;
+  const preset = getDestinationPreset(destination);
   const conditions = [preset?.when, destination.when].filter((it) => it !== undefined);
   return {
     notification: owner.identity,
-    generation: frame.generation,
+    generation: settings.generation,
     creationMs: owner.creationMs,
     destination: destination.name,
-    target: frame.target.name,
-    targets: frame.targets,
-    events: new Set(eventsOf(destination)),
-    when: allOf(conditions.map((it) => frame.conditionOf(it))),
-    ...(preset !== undefined && { alwaysEndsAlerts: true }),
+    target: settings.target.name,
+    targets: settings.targets,
+    events: new Set(getDestinationEvents(destination)),
+    when: combineConditions(conditions.map((it) => settings.compileCached(it))),
+    ...(preset !== undefined && { alwaysResolvesAlerts: true }),
     ...(preset !== undefined && destination.events === undefined && { hasPresetEvents: true }),
-    unchanged: destination.unchanged ?? (traitsOf(config.type).skipsUnchanged ? "skip" : "report"),
+    unchanged: destination.unchanged ?? (getDestinationTraits(config.type).skipsUnchanged ? "skip" : "report"),
     ...(destination.untargeted === "failure" && { untargeted: "failure" }),
     order,
-    timing: preset?.timing === undefined ? frame.target.timing : mergeTiming(...frame.timings, preset.timing),
-    modified: frame.target.modified,
-    suspended: frame.suspend || suspend,
+    timing: preset?.timing === undefined ? settings.target.timing : mergeTiming(...settings.timings, preset.timing),
+    modified: settings.target.modified,
+    suspended: settings.suspend || suspend,
     config,
     ...(isPager(config) && { pager: { events: destination.events, webhook: destination.webhook } }),
-    account: accountOf(destination, frame.namespace),
+    account: buildHostAccount(destination, settings.namespace),
   };
 }
 
 /** Takes each duration from the first level that sets it, else from the defaults. */
-export function mergeTiming(...levels: readonly (WrittenTiming | undefined)[]): Timing {
-  const pick = (field: keyof WrittenTiming, fallback: number) => {
+export function mergeTiming(...levels: readonly (TimingSpec | undefined)[]): Timing {
+  const pick = (field: keyof TimingSpec, fallback: number) => {
     const text = levels.map((it) => it?.[field]).find((it) => it !== undefined);
     return (text === undefined ? null : parseDuration(text)) ?? fallback;
   };
@@ -71,8 +71,8 @@ export function mergeTiming(...levels: readonly (WrittenTiming | undefined)[]): 
   };
 }
 
-function configOf({ webhook, history, ...onHosts }: WrittenDestination, namespace: string): DestinationConfig {
+function buildConfig({ webhook, history, ...onHosts }: DestinationSpec, namespace: string): DestinationConfig {
   if (history !== undefined) return { type: "history" };
-  if (webhook !== undefined) return makeWebhookConfig(webhook, namespace);
-  return hostConfig(onHosts);
+  if (webhook !== undefined) return buildWebhookConfig(webhook, namespace);
+  return buildHostConfig(onHosts);
 }

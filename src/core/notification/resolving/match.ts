@@ -1,4 +1,4 @@
-import { helmOpNameOf } from "../../fleet/helm-op.ts";
+import { getHelmOpName } from "../../fleet/helm-op.ts";
 import type { GitRepoRecord } from "../../fleet/record.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { compileGlob, type Glob } from "./glob.ts";
@@ -6,7 +6,7 @@ import { type LabelSelector, matchesLabels } from "../../fleet/label-selector.ts
 import type { Notification } from "../schema/notification.ts";
 import type { NotificationIdentity } from "../rule.ts";
 
-interface WrittenGitRepos {
+interface GitReposSpec {
   readonly names?: readonly string[] | undefined;
   readonly namespaces?: readonly string[] | undefined;
   readonly selector?: LabelSelector | undefined;
@@ -16,11 +16,11 @@ interface WrittenGitRepos {
 export type SelectedGitRepo = Pick<GitRepoRecord, "namespace" | "name" | "labels" | "repo" | "branch" | "revision">;
 
 /** True if the two records agree in every field that rules depend on. */
-export function isSelectedAlike(one: SelectedGitRepo, other: SelectedGitRepo): boolean {
+export function hasSameRuleInputs(one: SelectedGitRepo, other: SelectedGitRepo): boolean {
   if (one === other) return true;
   const { namespace, name, repo, branch, revision } = one;
-  const isThere = namespace === other.namespace && name === other.name && repo === other.repo;
-  return isThere && branch === other.branch && revision === other.revision && isSameValue(one.labels, other.labels);
+  const isSameGitRepo = namespace === other.namespace && name === other.name && repo === other.repo;
+  return isSameGitRepo && branch === other.branch && revision === other.revision && isSameValue(one.labels, other.labels);
 }
 
 /** True if the Notification is about the GitRepo. */
@@ -32,26 +32,26 @@ export type GitRepoMatcher = (gitRepo: Pick<GitRepoRecord, "namespace" | "name" 
  * `spec.helmOps` selects HelmOps in the same way, but selects none if it is absent.
  */
 export function compileMatcher({ identity, spec }: Notification): GitRepoMatcher {
-  const ofGitRepos = compileSelection(identity, spec.gitRepos ?? {});
-  const ofHelmOps = spec.helmOps === undefined ? () => false : compileSelection(identity, spec.helmOps);
+  const matchesGitRepo = compileSelection(identity, spec.gitRepos ?? {});
+  const matchesHelmOp = spec.helmOps === undefined ? () => false : compileSelection(identity, spec.helmOps);
   return (gitRepo) => {
-    const name = helmOpNameOf(gitRepo.name);
-    return name === null ? ofGitRepos(gitRepo) : ofHelmOps({ ...gitRepo, name });
+    const name = getHelmOpName(gitRepo.name);
+    return name === null ? matchesGitRepo(gitRepo) : matchesHelmOp({ ...gitRepo, name });
   };
 }
 
-function compileSelection(identity: NotificationIdentity, written: WrittenGitRepos): GitRepoMatcher {
-  const { names, namespaces, selector } = written;
-  const fitsName = anyOf(names);
+function compileSelection(identity: NotificationIdentity, selection: GitReposSpec): GitRepoMatcher {
+  const { names, namespaces, selector } = selection;
+  const matchesName = compileGlobs(names);
   const isCluster = identity.kind === "ClusterNotification";
-  const fitsNamespace: Glob = isCluster ? anyOf(namespaces) : (it) => it === identity.namespace;
+  const matchesNamespace: Glob = isCluster ? compileGlobs(namespaces) : (it) => it === identity.namespace;
   return ({ namespace, name, labels }) =>
-    fitsNamespace(namespace) && fitsName(name) && (selector === undefined || matchesLabels(selector, labels));
+    matchesNamespace(namespace) && matchesName(name) && (selector === undefined || matchesLabels(selector, labels));
 }
 
 /** True if `spec.gitRepos` leaves out no GitRepo of a namespace. */
-export function selectsAll({ spec }: Notification): boolean {
-  const { names, selector: { matchLabels = {}, matchExpressions = [] } = {} }: WrittenGitRepos = spec.gitRepos ?? {};
+export function selectsAllGitRepos({ spec }: Notification): boolean {
+  const { names, selector: { matchLabels = {}, matchExpressions = [] } = {} }: GitReposSpec = spec.gitRepos ?? {};
   const hasAllNames = names === undefined || names.some((it) => /^\*+$/.test(it));
   return hasAllNames && Object.keys(matchLabels).length === 0 && matchExpressions.length === 0;
 }
@@ -60,14 +60,14 @@ export function selectsAll({ spec }: Notification): boolean {
  * True if the Notification has a label selector and all its other conditions match. The labels of a deleted GitRepo are unknown.
  */
 export function selectsWithLabels({ identity, spec }: Notification, gitRepo: { namespace: string; name: string }): boolean {
-  const field = helmOpNameOf(gitRepo.name) === null ? "gitRepos" : "helmOps";
-  const { selector, ...others }: WrittenGitRepos = spec[field] ?? {};
+  const field = getHelmOpName(gitRepo.name) === null ? "gitRepos" : "helmOps";
+  const { selector, ...others }: GitReposSpec = spec[field] ?? {};
   if (selector === undefined) return false;
   return compileMatcher({ identity, spec: { ...spec, [field]: others } } as Notification)({ ...gitRepo, labels: {} });
 }
 
 /** Compiles `spec.gitRepos` without its label selector: true for a GitRepo that the right labels would get selected. */
-export function matcherWithoutLabels({
+export function compileMatcherWithoutLabels({
   identity,
   spec,
 }: Notification): (gitRepo: { namespace: string; name: string }) => boolean {
@@ -78,10 +78,10 @@ export function matcherWithoutLabels({
 /** True if a ClusterNotification can select GitRepos or HelmOps of the namespace. */
 export function coversNamespace({ spec }: Notification, namespace: string): boolean {
   const selections: readonly object[] = [spec.gitRepos ?? {}, ...(spec.helmOps === undefined ? [] : [spec.helmOps])];
-  return selections.some((it) => anyOf("namespaces" in it ? (it.namespaces as readonly string[]) : undefined)(namespace));
+  return selections.some((it) => compileGlobs("namespaces" in it ? (it.namespaces as readonly string[]) : undefined)(namespace));
 }
 
-function anyOf(patterns: readonly string[] | undefined): Glob {
+function compileGlobs(patterns: readonly string[] | undefined): Glob {
   if (patterns === undefined) return () => true;
   const globs = patterns.map(compileGlob);
   return (name) => globs.some((glob) => glob(name));

@@ -1,26 +1,26 @@
 import { describe, expect, test } from "vitest";
 import { mergeWebhook } from "./merge-webhook.ts";
-import type { WrittenWebhook } from "../schema/webhook-schema.ts";
+import type { WebhookSpec } from "../schema/webhook-schema.ts";
 
 const secret = (key: string) => ({ namespace: "platform", name: "hook", key });
-const credentials: WrittenWebhook = {
+const credentials: WebhookSpec = {
   headers: { "X-Tenant": "platform" },
   auth: { header: { name: "X-Api-Key", secretRef: secret("key") } },
   signing: { secretRef: secret("signing"), previousSecretRef: secret("previous") },
   tls: { caSecretRef: secret("ca"), clientCertSecretRef: { namespace: "platform", name: "tls" } },
 };
-const harmless: WrittenWebhook = {
+const harmless: WebhookSpec = {
   method: "PUT",
   format: "template",
   contentType: "text/plain",
   body: "{{summary}}",
   timeout: "5s",
 };
-const upper: WrittenWebhook = { url: "https://platform.example/hook", ...harmless, ...credentials };
+const upper: WebhookSpec = { url: "https://platform.example/hook", ...harmless, ...credentials };
 const own = { name: "mine", key: "url" };
 
 describe("an override that changes the URL inherits no credentials", () => {
-  test.each<[string, WrittenWebhook, WrittenWebhook]>([
+  test.each<[string, WebhookSpec, WebhookSpec]>([
     ["another URL", upper, { url: "https://tenant.example" }],
     ["another path of the same host", upper, { url: "https://platform.example/other" }],
     ["a URL from a Secret", upper, { urlSecretRef: own }],
@@ -40,7 +40,7 @@ describe("an override that changes the URL inherits no credentials", () => {
     expect(JSON.stringify(mergeWebhook(above, lower))).not.toContain('platform"');
   });
 
-  test.each<[string, WrittenWebhook]>([
+  test.each<[string, WebhookSpec]>([
     ["nothing", {}],
     ["the same URL", { url: "https://platform.example/hook" }],
     ["another body", { body: "x" }],
@@ -54,7 +54,7 @@ describe("an override that changes the URL inherits no credentials", () => {
   });
 });
 
-test.each<[WrittenWebhook, boolean]>([
+test.each<[WebhookSpec, boolean]>([
   [{ url: "https://tenant.example" }, false],
   [{ urlSecretRef: own }, false],
   [{ body: '{"a": 1}' }, false],
@@ -63,14 +63,14 @@ test.each<[WrittenWebhook, boolean]>([
   [{ body: "{}", timeout: "1s" }, true],
 ])("the override %j inherits a secret in the body: %s", (lower, isInherited) => {
   const auth = { body: { field: "routing_key", secretRef: secret("key") } };
-  const paging: WrittenWebhook = { url: "https://platform.example", format: "template", body: "{}", auth };
+  const paging: WebhookSpec = { url: "https://platform.example", format: "template", body: "{}", auth };
   expect(mergeWebhook(paging, lower).auth).toEqual(isInherited ? auth : undefined);
 });
 
 describe("follow-ups", () => {
-  const following: WrittenWebhook = { remember: { id: "answer.id" }, followUp: { requests: [{ path: "{{remembered.id}}" }] } };
+  const following: WebhookSpec = { remember: { id: "answer.id" }, followUp: { requests: [{ path: "{{remembered.id}}" }] } };
 
-  test.each<WrittenWebhook>([
+  test.each<WebhookSpec>([
     { ...following, followUp: { requests: [{ method: "DELETE", path: "/users/1" }] } },
     { ...following, remember: { id: "'17'" } },
   ])("the override %j inherits no credentials, and no URL from a Secret", (lower) => {

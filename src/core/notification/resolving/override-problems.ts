@@ -1,23 +1,31 @@
-import { nearest } from "../../text/suggest.ts";
+import { findClosestMatch } from "../../text/suggest.ts";
 import type { NotificationIdentity, Problem } from "../rule.ts";
 import type { Notification, NotificationProblem } from "../schema/notification.ts";
-import { type Family, familyNameOf, findDefaults, findNamed, hasOwnName, isClusterWide, isVisibleIn } from "./chains.ts";
-import { nameOf } from "./context-conflicts.ts";
-import { attemptsOnFinal } from "./final-destinations.ts";
-import { indexBy } from "./lookup.ts";
+import {
+  type Family,
+  getFamilyName,
+  findDefaultNotifications,
+  findNotificationsByName,
+  hasOwnName,
+  isClusterWide,
+  isVisibleIn,
+} from "./chains.ts";
+import { formatNotificationName } from "./context-conflicts.ts";
+import { findFinalOverrideProblems } from "./final-destinations.ts";
+import { createIndex } from "./lookup.ts";
 import { coversNamespace } from "./match.ts";
-import type { Surroundings } from "./unknown-targets.ts";
+import type { WarningContext } from "./unknown-targets.ts";
 
-const findByName = indexBy<NotificationIdentity>((it) => [it.name]);
+const findByName = createIndex<NotificationIdentity>((it) => [it.name]);
 
 /** The problem of a Notification whose `spec.overrides` names no valid default. */
-export function unknownDefault(
+export function checkDefaultExists(
   own: Notification,
   { valid, invalid }: { valid: readonly Notification[]; invalid: readonly NotificationIdentity[] },
 ): readonly Problem[] {
   if (!hasOwnName(own)) return [];
-  const [name, { namespace }] = [familyNameOf(own), own.identity];
-  const visible = findNamed(valid, namespace, name);
+  const [name, { namespace }] = [getFamilyName(own), own.identity];
+  const visible = findNotificationsByName(valid, namespace, name);
   const defaults = visible.filter((it) => !hasOwnName(it));
   const problem = (message: string) => [{ code: "NothingToOverride", path: ["spec", "overrides"], message }];
   const broken = findByName(invalid, [name]).filter((it) => isVisibleIn(namespace, it));
@@ -25,19 +33,19 @@ export function unknownDefault(
   if (broken.length > 0)
     return problem(`"${name}" is invalid, so this override is not in effect. See the status of that object for the error.`);
   const override = visible.find((it) => it.identity.name === name);
-  if (override !== undefined) return problem(`"${name}" is itself an override. Set overrides: ${familyNameOf(override)}.`);
+  if (override !== undefined) return problem(`"${name}" is itself an override. Set overrides: ${getFamilyName(override)}.`);
   // A tenant must not learn the names of ClusterNotifications that are for other namespaces.
-  const known = findDefaults(valid, namespace).filter((it) => coversNamespace(it, namespace));
-  const near = nearest(name, known.map(familyNameOf));
-  const remedy = near === null ? "Specify an existing name, or remove overrides." : `Did you mean "${near}"?`;
+  const known = findDefaultNotifications(valid, namespace).filter((it) => coversNamespace(it, namespace));
+  const suggestion = findClosestMatch(name, known.map(getFamilyName));
+  const remedy = suggestion === null ? "Specify an existing name, or remove overrides." : `Did you mean "${suggestion}"?`;
   return problem(`There is no ClusterNotification, or Notification in this namespace, named "${name}". ${remedy}`);
 }
 
 /** The warning for a Notification whose `spec.overrides` is its own name. It works as a default, so it stays in force. */
-export function findSelfReference(own: Notification, { valid, invalid, isComplete }: Surroundings): readonly Problem[] {
+export function findSelfReference(own: Notification, { valid, invalid, isComplete }: WarningContext): readonly Problem[] {
   const { name, namespace } = own.identity;
   if (!("overrides" in own.spec) || own.spec.overrides !== name) return [];
-  const named = [...findNamed(valid, namespace, name).map((it) => it.identity), ...findByName(invalid, [name])];
+  const named = [...findNotificationsByName(valid, namespace, name).map((it) => it.identity), ...findByName(invalid, [name])];
   if (named.some((it) => it.kind === "ClusterNotification")) return [];
   const message =
     `"${name}" is this Notification's own name, and no ClusterNotification${isComplete ? "" : " in these files"} has that name. ` +
@@ -46,26 +54,26 @@ export function findSelfReference(own: Notification, { valid, invalid, isComplet
 }
 
 /** The problems of a family whose members all select the GitRepo. */
-export function familyProblems(
+export function findFamilyProblems(
   { top, wide, narrow }: Family,
   gitRepo: { namespace: string; name: string },
 ): readonly NotificationProblem[] {
   return [
-    ...conflictsAmong(wide, "all GitRepos"),
-    ...conflictsAmong(narrow, `GitRepo ${gitRepo.namespace}/${gitRepo.name}`),
-    ...top.filter(isClusterWide).flatMap((upper) => [...wide, ...narrow].flatMap((it) => attemptsOnFinal(upper, it))),
+    ...findOverrideConflicts(wide, "all GitRepos"),
+    ...findOverrideConflicts(narrow, `GitRepo ${gitRepo.namespace}/${gitRepo.name}`),
+    ...top.filter(isClusterWide).flatMap((upper) => [...wide, ...narrow].flatMap((it) => findFinalOverrideProblems(upper, it))),
   ];
 }
 
 /** Both sides hear of a conflict. For the winner it is only a warning, because all its messages are sent. */
-function conflictsAmong([winner, ...losers]: readonly Notification[], selected: string): readonly NotificationProblem[] {
+function findOverrideConflicts([winner, ...losers]: readonly Notification[], selected: string): readonly NotificationProblem[] {
   if (winner === undefined) return [];
   const reason = hasOwnName(winner)
     ? "its name is first in alphabetical order"
     : "it has the same name as the object that it overrides";
   return losers.flatMap(({ identity: loser }): NotificationProblem[] => {
     const message =
-      `${nameOf(winner.identity)} and ${nameOf(loser)} both override "${familyNameOf(winner)}" for ${selected}. ` +
+      `${formatNotificationName(winner.identity)} and ${formatNotificationName(loser)} both override "${getFamilyName(winner)}" for ${selected}. ` +
       `"${winner.identity.name}" applies, because ${reason}. Change gitRepos in one of them, or delete one.`;
     const problem = { code: "OverrideConflict", path: ["spec", "gitRepos"], message };
     return [

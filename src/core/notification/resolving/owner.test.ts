@@ -14,7 +14,7 @@ function ownerOf(namespace: string, upper: object | null, lower: object): string
     return parsed.notification;
   };
   const levels = [...(upper ? [written("ClusterNotification", {}, upper)] : []), written("Notification", { namespace }, lower)];
-  const rules = resolveRules(levels).clusterRulesOf(namespace);
+  const rules = resolveRules(levels).getClusterRules(namespace);
   expect(rules).toHaveLength(1);
   return rules[0]?.owner;
 }

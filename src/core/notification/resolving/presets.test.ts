@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { clusterNotification, gitRepo, notification } from "../../../../test/modules/notifications/make-notification.ts";
 import { formatProblem } from "../schema/problem.ts";
-import { repositoryPolicy } from "./repository-policy.ts";
+import { createRepositoryPolicy } from "./repository-policy.ts";
 import { resolveRules } from "./resolve.ts";
 import { traceRule } from "./trace-rule.ts";
 
@@ -13,7 +13,7 @@ function resolved(destination: object, spec: object = {}) {
   const lower = notification(JSON.stringify({ destinations: [{ name: "d", ...destination }], ...spec }));
   const resolution = resolveRules([lower]);
   const problems = resolution.problems.map((it) => formatProblem(it.problem).replace("spec.destinations[0].", ""));
-  return { lower, rules: resolution.rulesOf(gitRepo()).rules, problems };
+  return { lower, rules: resolution.getRules(gitRepo()).rules, problems };
 }
 
 test("written fields win, and written headers join those that the service needs", () => {
@@ -85,8 +85,8 @@ function overridden(override: object, { namespace = "granted", platform = {} } =
     clusterNotification(JSON.stringify({ destinations: [upper] })),
     notification(JSON.stringify({ destinations: [{ name: "d", ...override }] }), { namespace }),
   ];
-  const policy = repositoryPolicy([{ namespace: "granted", repository: "acme/shop" }]);
-  return JSON.stringify(resolveRules(levels, { policy }).rulesOf(gitRepo({ namespace })).rules);
+  const policy = createRepositoryPolicy([{ namespace: "granted", repository: "acme/shop" }]);
+  return JSON.stringify(resolveRules(levels, { policy }).getRules(gitRepo({ namespace })).rules);
 }
 
 test.each([{ preset: "slack-one-message" }, { preset: "pagerduty", body: "{}" }, { url }, { preset: "slack-api", url }])(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { anyRepository, repositoryPolicy } from "./repository-policy.ts";
+import { allowAnyRepository, createRepositoryPolicy } from "./repository-policy.ts";
 import { resolveRules } from "./resolve.ts";
 import { clusterNotification, gitRepo, notification } from "../../../../test/modules/notifications/make-notification.ts";
 
@@ -7,12 +7,12 @@ const asked = (namespace: string, path: string) => ({ namespace, repo: `https://
 
 describe("which namespace may report to which repository", () => {
   test.each(["fleet-default", "fleet-local"])("%s may report to every repository without a grant", (namespace) => {
-    expect(repositoryPolicy([])(asked(namespace, "acme/shop"))).toBe(true);
+    expect(createRepositoryPolicy([])(asked(namespace, "acme/shop"))).toBe(true);
   });
 
   test("any other namespace needs a grant", () => {
-    expect(repositoryPolicy([])(asked("team-a", "acme/shop"))).toBe(false);
-    expect(repositoryPolicy([{ namespace: "team-b", repository: "acme/shop" }])(asked("team-a", "acme/shop"))).toBe(false);
+    expect(createRepositoryPolicy([])(asked("team-a", "acme/shop"))).toBe(false);
+    expect(createRepositoryPolicy([{ namespace: "team-b", repository: "acme/shop" }])(asked("team-a", "acme/shop"))).toBe(false);
   });
 
   test.each([
@@ -25,11 +25,11 @@ describe("which namespace may report to which repository", () => {
     ["team-?", "acme/shop", "acme/shop", true],
     ["*", "*/*", "acme/shop", true],
   ])("%s=%s lets team-a report to %s: %s", (namespace, repository, path, isAllowed) => {
-    expect(repositoryPolicy([{ namespace, repository }])(asked("team-a", path))).toBe(isAllowed);
+    expect(createRepositoryPolicy([{ namespace, repository }])(asked("team-a", path))).toBe(isAllowed);
   });
 
   test("several grants add up; a namespace that has one may report to nothing else, fleet-default included", () => {
-    const policy = repositoryPolicy([
+    const policy = createRepositoryPolicy([
       { namespace: "fleet-default", repository: "acme/shop" },
       { namespace: "fleet-*", repository: "acme/web" },
     ]);
@@ -41,7 +41,7 @@ describe("which namespace may report to which repository", () => {
   });
 
   test("however the repository is written: ssh and scp-like forms are the same one", () => {
-    const policy = repositoryPolicy([{ namespace: "team-a", repository: "acme/shop" }]);
+    const policy = createRepositoryPolicy([{ namespace: "team-a", repository: "acme/shop" }]);
     for (const repo of [
       "git@github.com:acme/payroll.git",
       "ssh://git@ssh.github.com:443/acme/payroll",
@@ -52,7 +52,7 @@ describe("which namespace may report to which repository", () => {
   });
 
   test("a URL that names no GitHub repository needs no grant", () => {
-    expect(repositoryPolicy([])({ namespace: "team-a", repo: "oci://example" })).toBe(true);
+    expect(createRepositoryPolicy([])({ namespace: "team-a", repo: "oci://example" })).toBe(true);
   });
 });
 
@@ -63,7 +63,7 @@ describe("a webhook that the platform shares", () => {
       - { name: by-path, webhook: { url: "https://git.example.com/{{gitRepo.owner}}/{{gitRepo.repository}}", ${auth} } }
       - { name: one-project, webhook: { url: "https://git.example.com/42/statuses/{{commit}}", ${auth} } }
       - { name: audit, webhook: { url: "https://audit.example.com/{{commit}}?of={{gitRepo.repository}}", ${auth} } }`);
-  const policy = repositoryPolicy([
+  const policy = createRepositoryPolicy([
     { namespace: "team-b", repository: "acme/shop" },
     { namespace: "team-c", repository: "acme/shop", only: "comments" },
   ]);
@@ -76,7 +76,7 @@ describe("a webhook that the platform shares", () => {
     ["team-a", "acme/shop", false],
     ["team-a", "no-owner", false],
   ])("writes for %s to %s: %s", (namespace, path, isAllowed) => {
-    const { rules, problems } = resolveRules([shared], { policy }).rulesOf(gitRepo(asked(namespace, path)));
+    const { rules, problems } = resolveRules([shared], { policy }).getRules(gitRepo(asked(namespace, path)));
     expect(rules.map((it) => it.destination)).toEqual([...(isAllowed ? ["recipe", "by-path", "one-project"] : []), "audit"]);
     expect(problems.map((it) => it.problem.code)).toEqual(isAllowed ? [] : Array(3).fill("RepositoryNotAllowed"));
   });
@@ -91,12 +91,12 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
     { namespace: "team-a" },
   );
   const theirs = gitRepo({ namespace: "team-a" });
-  const namesOf = (resolution: ReturnType<typeof resolveRules>) => resolution.rulesOf(theirs).rules.map((it) => it.destination);
+  const namesOf = (resolution: ReturnType<typeof resolveRules>) => resolution.getRules(theirs).rules.map((it) => it.destination);
 
   test("are only its webhooks; a problem names the blocked destinations, the reason and the remedy", () => {
-    const resolution = resolveRules([written], { policy: repositoryPolicy([]) });
+    const resolution = resolveRules([written], { policy: createRepositoryPolicy([]) });
     expect(namesOf(resolution)).toEqual(["hook"]);
-    expect(resolution.rulesOf(theirs).problems.map(({ problem }) => `${problem.code}: ${problem.message}`))
+    expect(resolution.getRules(theirs).problems.map(({ problem }) => `${problem.code}: ${problem.message}`))
       .toMatchInlineSnapshot(`
         [
           "RepositoryNotAllowed: Destination "status" is skipped for GitRepo team-a/shop: namespace team-a is not allowed to report to acme/shop on GitHub. Signalman's administrator can allow it with team-a=acme/shop in the repositoryPolicy chart value, or with --repository-policy team-a=acme/shop.",
@@ -107,8 +107,8 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
 
   test("are all kept with a grant, or without a policy", () => {
     const grant = { namespace: "team-a", repository: "acme/shop" };
-    expect(namesOf(resolveRules([written], { policy: repositoryPolicy([grant]) }))).toEqual(["status", "pr", "hook"]);
-    expect(namesOf(resolveRules([written], { policy: anyRepository }))).toEqual(["status", "pr", "hook"]);
+    expect(namesOf(resolveRules([written], { policy: createRepositoryPolicy([grant]) }))).toEqual(["status", "pr", "hook"]);
+    expect(namesOf(resolveRules([written], { policy: allowAnyRepository }))).toEqual(["status", "pr", "hook"]);
   });
 
   test("a grant for comments keeps only the comment, also in a platform namespace", () => {
@@ -116,9 +116,9 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
     const all = clusterNotification(
       JSON.stringify({ destinations: kinds.map((it) => ({ name: it.toLowerCase(), github: { [it]: {} } })) }),
     );
-    const policy = repositoryPolicy([{ namespace: "*", repository: "acme/shop", only: "comments" }]);
+    const policy = createRepositoryPolicy([{ namespace: "*", repository: "acme/shop", only: "comments" }]);
     for (const namespace of ["team-a", "fleet-default"]) {
-      const { rules, problems } = resolveRules([all], { policy }).rulesOf(gitRepo({ namespace }));
+      const { rules, problems } = resolveRules([all], { policy }).getRules(gitRepo({ namespace }));
       expect(rules.map((it) => it.config.type)).toEqual(["pullRequestComment"]);
       expect(problems).toHaveLength(4);
       expect(problems[0]?.problem.message).toMatch(
@@ -128,7 +128,7 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
   });
 
   test("a grant for comments takes nothing from a full one", () => {
-    const policy = repositoryPolicy([
+    const policy = createRepositoryPolicy([
       { namespace: "team-a", repository: "acme/*", only: "comments" },
       { namespace: "team-a", repository: "acme/shop" },
     ]);
@@ -137,6 +137,6 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
 
   test("a ClusterNotification does not lend its rights", () => {
     const platform = clusterNotification("destinations: [{ name: status, github: { commitStatus: {} } }]");
-    expect(namesOf(resolveRules([platform], { policy: repositoryPolicy([]) }))).toEqual([]);
+    expect(namesOf(resolveRules([platform], { policy: createRepositoryPolicy([]) }))).toEqual([]);
   });
 });

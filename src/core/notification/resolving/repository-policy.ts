@@ -1,14 +1,14 @@
-import { shellCommand } from "../../text/shell-command.ts";
+import { buildShellCommand } from "../../text/shell-command.ts";
 import { isPlatformNamespace } from "../../fleet/platform-namespace.ts";
-import { withoutCredentials } from "../../fleet/without-credentials.ts";
+import { stripCredentials } from "../../fleet/strip-credentials.ts";
 import { parseRepository } from "../../git/parse-repository.ts";
 import { compileGlob } from "./glob.ts";
 import type { SelectedGitRepo } from "./match.ts";
 import type { NotificationProblem } from "../schema/notification.ts";
-import { type Rule, authorOf } from "../rule.ts";
+import { type Rule, getRuleAuthor } from "../rule.ts";
 import { isOnHost, isWebhook } from "../../destination/kinds.ts";
-import { traitsOf } from "../../destination/traits.ts";
-import { type HostAccount, hostTitleOf, secretOfAccount } from "../../destination/account.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
+import { type HostAccount, getHostTitle, getAccountSecret } from "../../destination/account.ts";
 
 export { isPlatformNamespace };
 
@@ -34,7 +34,7 @@ export type RepositoryPolicy = (gitRepo: {
 }) => boolean;
 
 /** The policy for runs that write nothing to a git host: replays, checks, simulations without tenants. */
-export const anyRepository: RepositoryPolicy = () => true;
+export const allowAnyRepository: RepositoryPolicy = () => true;
 
 /**
  * Decides which namespace may report to which repository (docs/guide/security.md#repository-access). Without a policy, any
@@ -48,7 +48,7 @@ export const anyRepository: RepositoryPolicy = () => true;
  *
  * Takes O(grants) for each GitRepo.
  */
-export function repositoryPolicy(grants: readonly RepositoryGrant[]): RepositoryPolicy {
+export function createRepositoryPolicy(grants: readonly RepositoryGrant[]): RepositoryPolicy {
   const compiled = grants.map(({ namespace, host = "*", repository, only }) => ({
     isFull: only === undefined,
     isOfHost: compileGlob(host.toLowerCase()),
@@ -60,10 +60,10 @@ export function repositoryPolicy(grants: readonly RepositoryGrant[]): Repository
     if (repository === null) return true;
     const own = compiled.filter((it) => it.isOfNamespace(namespace));
     if (own.length === 0) return isPlatformNamespace(namespace);
-    const enough = own.filter((it) => it.isFull || !needsFullGrant);
-    if (repository === undefined) return enough.length > 0;
+    const sufficient = own.filter((it) => it.isFull || !needsFullGrant);
+    if (repository === undefined) return sufficient.length > 0;
     const name = `${repository.owner}/${repository.name}`.toLowerCase();
-    return enough.some((it) => it.isOfHost(repository.host) && it.isOfRepository(name));
+    return sufficient.some((it) => it.isOfHost(repository.host) && it.isOfRepository(name));
   };
 }
 
@@ -71,7 +71,7 @@ export function repositoryPolicy(grants: readonly RepositoryGrant[]): Repository
 export type Trust = "platform" | "granted" | "none";
 
 /** The trust in a namespace. "" counts as the platform: it stands for a ClusterNotification, or a file without a namespace. */
-export function trustOf(namespace: string, policy: RepositoryPolicy): Trust {
+export function getNamespaceTrust(namespace: string, policy: RepositoryPolicy): Trust {
   if (namespace === "" || isPlatformNamespace(namespace)) return "platform";
   return policy({ namespace, needsFullGrant: true }) ? "granted" : "none";
 }
@@ -80,12 +80,12 @@ export function trustOf(namespace: string, policy: RepositoryPolicy): Trust {
  * Sets `isGranted` on the history rules of a tenant's GitRepo that has a full grant for its repository. Without it, a tenant's
  * history is not joined with the apps of other namespaces.
  */
-export function withGrant(
+export function markGrantedHistories(
   rules: readonly Rule[],
   { gitRepo, policy }: { gitRepo: SelectedGitRepo; policy: RepositoryPolicy },
 ): readonly Rule[] {
   if (!isGrantedTenant(gitRepo, policy)) return rules;
-  return rules.map((it) => (traitsOf(it.config.type).keepsRollouts ? { ...it, isGranted: true } : it));
+  return rules.map((it) => (getDestinationTraits(it.config.type).keepsRollouts ? { ...it, isGranted: true } : it));
 }
 
 export function isGrantedTenant(
@@ -93,70 +93,76 @@ export function isGrantedTenant(
   policy: RepositoryPolicy,
 ): boolean {
   // The policy allows every address that names no repository, so the trust in the namespace is checked too.
-  return trustOf(namespace, policy) === "granted" && policy({ namespace, repo, needsFullGrant: true });
+  return getNamespaceTrust(namespace, policy) === "granted" && policy({ namespace, repo, needsFullGrant: true });
 }
 
 /** The policy for commands other than `run`. If they get no grants, the grants of `run` are unknown, so all is allowed. */
-export function knownPolicy(grants: readonly RepositoryGrant[]): RepositoryPolicy {
-  return grants.length === 0 ? anyRepository : repositoryPolicy(grants);
+export function createCommandPolicy(grants: readonly RepositoryGrant[]): RepositoryPolicy {
+  return grants.length === 0 ? allowAnyRepository : createRepositoryPolicy(grants);
 }
 
 /** A URL whose path lets the GitRepo choose the repository, or the commit that gets a status. */
-const placeInPath = /^[^?]*(?:\{\{[^}]*\b(?:owner|project|repo|repository)\b|\/statuses\/\{\{|\}\}\/statuses\b)/;
+const repositoryInPath = /^[^?]*(?:\{\{[^}]*\b(?:owner|project|repo|repository)\b|\/statuses\/\{\{|\}\}\/statuses\b)/;
 
 /** True if a rule writes to the GitRepo's repository: on a git host, or as a webhook with the platform's credentials. */
 export function needsGrant({ config, notification, inheritsNoSecret }: Rule): boolean {
   if (!isWebhook(config)) return isOnHost(config);
   if (notification.kind !== "ClusterNotification" || inheritsNoSecret === true) return false;
   const hasCredentials = config.auth.kind !== "none" || Boolean(config.tls?.client);
-  return config.perCommit === true || (hasCredentials && placeInPath.test(config.url));
+  return config.perCommit === true || (hasCredentials && repositoryInPath.test(config.url));
 }
 
 /** Drops the rules that the GitRepo's namespace has no grant for. The problems appear in the condition of each Notification. */
-export function settlePolicy(
+export function applyRepositoryPolicy(
   rules: readonly Rule[],
   { gitRepo, policy }: { gitRepo: SelectedGitRepo; policy: RepositoryPolicy },
 ): { readonly rules: readonly Rule[]; readonly problems: readonly NotificationProblem[] } {
   const { namespace, repo } = gitRepo;
   const isGranted = policy({ namespace, repo, needsFullGrant: true });
   // The policy allows every address that names no repository, but a webhook would still be sent for it.
-  if (isGranted && trustOf(namespace, policy) !== "none") return { rules, problems: [] };
+  if (isGranted && getNamespaceTrust(namespace, policy) !== "none") return { rules, problems: [] };
   const mayComment = !isGranted && policy({ namespace, repo });
   const isAllowed = (it: Rule) => (isOnHost(it.config) ? isGranted || (mayComment && isComment(it)) : !needsGrant(it));
-  const refused = rules.filter((it) => !isAllowed(it) && !it.suspended);
-  return { rules: rules.filter(isAllowed), problems: refused.map((it) => refusal(it, { gitRepo, mayComment })) };
+  const denied = rules.filter((it) => !isAllowed(it) && !it.suspended);
+  return { rules: rules.filter(isAllowed), problems: denied.map((it) => buildDeniedProblem(it, { gitRepo, mayComment })) };
 }
 
 /** A grant as it is written in `--repository-policy`. */
-export function grantText({ namespace, host, repository, only }: RepositoryGrant): string {
+export function formatGrant({ namespace, host, repository, only }: RepositoryGrant): string {
   return `${namespace}=${[host, repository, only].filter((it) => it !== undefined).join(":")}`;
 }
 
 /** The sentence that proposes a grant in a message. */
 export function proposeGrant({ repository, ...others }: RepositoryGrant): string {
-  const grant = grantText({ ...others, repository: repository.replaceAll(/[^\w./~*-]/g, "?") });
-  const flag = shellCommand([{ "--repository-policy": grant }]);
+  const grant = formatGrant({ ...others, repository: repository.replaceAll(/[^\w./~*-]/g, "?") });
+  const flag = buildShellCommand([{ "--repository-policy": grant }]);
   return `Signalman's administrator can allow it with ${grant} in the repositoryPolicy chart value, or with ${flag}.`;
 }
 
 function isComment({ config }: Rule): boolean {
-  return traitsOf(config.type).keepsRow;
+  return getDestinationTraits(config.type).keepsRow;
 }
 
-function refusal(rule: Rule, { gitRepo, mayComment }: { gitRepo: SelectedGitRepo; mayComment: boolean }): NotificationProblem {
+function buildDeniedProblem(
+  rule: Rule,
+  { gitRepo, mayComment }: { gitRepo: SelectedGitRepo; mayComment: boolean },
+): NotificationProblem {
   const { destination, account, config } = rule;
   const { namespace, name, repo } = gitRepo;
   const repository = parseRepository(repo);
-  const path = repository === null ? withoutCredentials(repo) : `${repository.owner}/${repository.name}`;
+  const path = repository === null ? stripCredentials(repo) : `${repository.owner}/${repository.name}`;
   const message =
     `Destination "${destination}" is skipped for GitRepo ${namespace}/${name}: namespace ${namespace} ` +
-    `${mayComment ? "is only allowed to comment in" : "is not allowed to report to"} ${path}${isOnHost(config) ? ` on ${hostTitleOf(account)}` : ""}. ` +
+    `${mayComment ? "is only allowed to comment in" : "is not allowed to report to"} ${path}${isOnHost(config) ? ` on ${getHostTitle(account)}` : ""}. ` +
     proposeGrant({ namespace, repository: path, ...(isComment(rule) && { only: "comments" }) });
-  return { notification: authorOf(rule), problem: { code: "RepositoryNotAllowed", path: ["spec", "destinations"], message } };
+  return {
+    notification: getRuleAuthor(rule),
+    problem: { code: "RepositoryNotAllowed", path: ["spec", "destinations"], message },
+  };
 }
 
 /** True if the namespace is a tenant's, and holds the account's credentials or CA. A Notification has no Secrets elsewhere. */
-export function isOfTenant(account: HostAccount | null, namespace: string): boolean {
+export function isTenantAccount(account: HostAccount | null, namespace: string): boolean {
   if (account === null || isPlatformNamespace(namespace)) return false;
-  return secretOfAccount(account).namespace === namespace || account.ca?.namespace === namespace;
+  return getAccountSecret(account).namespace === namespace || account.ca?.namespace === namespace;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { clusterNotification, gitRepo, notification } from "../../../../test/modules/notifications/make-notification.ts";
-import { placeName } from "../../destination/kinds.ts";
-import { repositoryPolicy } from "./repository-policy.ts";
+import { formatMarkName } from "../../destination/kinds.ts";
+import { createRepositoryPolicy } from "./repository-policy.ts";
 import { resolveRules } from "./resolve.ts";
 
 const status = (commitStatus: object) => JSON.stringify({ destinations: [{ name: "status", github: { commitStatus } }] });
@@ -17,10 +17,10 @@ interface Setting {
 /** "written", or the namespace that the refusal names. */
 function resultOf(context: string, setting: Setting = {}): string | undefined {
   const { namespace = "team-a", name = "mine", granted = ["team-a", "team-b"], inUse = [], installation = "" } = setting;
-  const policy = repositoryPolicy(granted.map((it) => ({ namespace: it, repository: "acme/shop" })));
+  const policy = createRepositoryPolicy(granted.map((it) => ({ namespace: it, repository: "acme/shop" })));
   const access = { policy, installation, isWorkspace: (it: string) => inUse.includes(it) };
   const resolution = resolveRules([notification(status({ context }), { namespace })], access);
-  const { rules, problems } = resolution.rulesOf(gitRepo({ namespace, name }));
+  const { rules, problems } = resolution.getRules(gitRepo({ namespace, name }));
   return rules.length > 0 ? "written" : /belongs to namespace ([a-z-]+)/.exec(problems[0]?.problem.message ?? "")?.[1];
 }
 
@@ -49,12 +49,12 @@ describe("a context that names another namespace is refused, though that has no 
   test("a namespace is in use once it has a Notification", () => {
     const own = notification(status({ context: "gate/team-c/shop" }), { namespace: "team-a" });
     const resolution = resolveRules([own, notification(status({}), { namespace: "team-c" })]);
-    expect(resolution.rulesOf(gitRepo({ namespace: "team-a" })).rules).toEqual([]);
+    expect(resolution.getRules(gitRepo({ namespace: "team-a" })).rules).toEqual([]);
   });
 
   test("the problem is shown where the override has written the context", () => {
     const override = notification(status({ context: "gate/fleet-default/shop" }), { namespace: "team-a" });
-    const { problems } = resolveRules([clusterNotification(status({})), override]).rulesOf(gitRepo({ namespace: "team-a" }));
+    const { problems } = resolveRules([clusterNotification(status({})), override]).getRules(gitRepo({ namespace: "team-a" }));
     expect(problems).toEqual([
       {
         notification: override.identity,
@@ -72,9 +72,9 @@ describe("a context that names another namespace is refused, though that has no 
   test("a group cannot be judged under one name and written under another", () => {
     const context = '{{#if (eq gitRepo.name "github.com/acme/shop@main")}}gate/fleet-default/shop{{else}}harmless{{/if}}';
     const own = notification(status({ context, group: "repository" }), { namespace: "team-a" });
-    const { rules } = resolveRules([own]).rulesOf(gitRepo({ namespace: "team-a" }));
+    const { rules } = resolveRules([own]).getRules(gitRepo({ namespace: "team-a" }));
     const group = gitRepo({ namespace: "team-a", name: "github.com/acme/shop@main" });
-    expect(rules.map((it) => placeName(it.config, { gitRepo: group, target: "" }))).toEqual(["harmless"]);
+    expect(rules.map((it) => formatMarkName(it.config, { gitRepo: group, target: "" }))).toEqual(["harmless"]);
   });
 });
 

@@ -1,5 +1,11 @@
-import { contextKey } from "../../destination/status-context.ts";
-import { isGate, markNameOf, nameOf, placeOfProblem, type Settled } from "./context-conflicts.ts";
+import { getContextKey } from "../../destination/status-context.ts";
+import {
+  isGateRule,
+  getRuleMarkName,
+  formatNotificationName,
+  getMarkNameOrigin,
+  type ResolvedRules,
+} from "./context-conflicts.ts";
 import type { SelectedGitRepo } from "./match.ts";
 import type { NotificationProblem } from "../schema/notification.ts";
 import { isPlatformNamespace, type RepositoryPolicy } from "./repository-policy.ts";
@@ -13,7 +19,7 @@ export interface Reservations {
   /** True if the namespace is known to have a Notification, a Cluster or a GitRepo, in any shard. */
   readonly isWorkspace: (namespace: string) => boolean;
   /** The final rules that a GitRepo of this name would get, if it had the labels that they select. */
-  readonly finalRulesOf: (gitRepo: Pick<SelectedGitRepo, "namespace" | "name">) => readonly Rule[];
+  readonly getFinalRules: (gitRepo: Pick<SelectedGitRepo, "namespace" | "name">) => readonly Rule[];
 }
 
 /**
@@ -22,20 +28,24 @@ export interface Reservations {
  * 1. `fleet/NS/…`, `fleet/NS@…` and `gate/NS/…` belong to the namespace NS, if that has a claim (`hasClaim`).
  * 2. The context of a final gate belongs to that gate, also against its own namespace.
  */
-export function settleReserved(rules: readonly Rule[], gitRepo: SelectedGitRepo, reservations: Reservations): Settled {
+export function removeReservedContexts(
+  rules: readonly Rule[],
+  gitRepo: SelectedGitRepo,
+  reservations: Reservations,
+): ResolvedRules {
   const causes = new Map<Rule, string>();
   for (const rule of rules) {
-    const place = rule.suspended ? "" : markNameOf(rule, gitRepo);
-    if (place === "") continue;
-    const writer = { rule, gitRepo, place };
-    const cause = ofAnotherNamespace(writer, reservations) || ofFinalGate(writer, reservations);
-    if (cause !== "") causes.set(rule, `the name "${place}" belongs to ${cause}`);
+    const markName = rule.suspended ? "" : getRuleMarkName(rule, gitRepo);
+    if (markName === "") continue;
+    const writer = { rule, gitRepo, markName };
+    const cause = describeOwningNamespace(writer, reservations) || describeOwningGate(writer, reservations);
+    if (cause !== "") causes.set(rule, `the name "${markName}" belongs to ${cause}`);
   }
   if (causes.size === 0) return { rules, problems: [] };
   return {
     rules: rules.filter((it) => !causes.has(it)),
     problems: [...causes].map(([rule, cause]): NotificationProblem => {
-      const { notification, path } = placeOfProblem(rule);
+      const { notification, path } = getMarkNameOrigin(rule);
       const message = `Destination "${rule.destination}" is skipped for GitRepo ${gitRepo.namespace}/${gitRepo.name}: ${cause}`;
       return { notification, problem: { code: "ContextNotAllowed", path, message } };
     }),
@@ -46,18 +56,18 @@ interface Writer {
   readonly rule: Rule;
   readonly gitRepo: SelectedGitRepo;
   /** The name of the rule's marks, without the installation's name. */
-  readonly place: string;
+  readonly markName: string;
 }
 
-const reservedForm = /^(?:fleet|gate)\/([a-z0-9-]{1,63})[/@]/;
+const reservedPattern = /^(?:fleet|gate)\/([a-z0-9-]{1,63})[/@]/;
 
 /** The namespace that has a claim to the name, and the remedy; "" if there is none. */
-function ofAnotherNamespace({ gitRepo, place }: Writer, reservations: Reservations): string {
-  if (reservedForm.exec(contextKey("", place))?.[1] === gitRepo.namespace) return "";
+function describeOwningNamespace({ gitRepo, markName }: Writer, reservations: Reservations): string {
+  if (reservedPattern.exec(getContextKey("", markName))?.[1] === gitRepo.namespace) return "";
   // The first part of a name may be the name of an installation: of this one, or of another that shares the repository.
-  const key = contextKey(reservations.installation, place);
+  const key = getContextKey(reservations.installation, markName);
   const owner = [key, key.slice(key.indexOf("/") + 1)]
-    .map((it) => reservedForm.exec(it)?.[1])
+    .map((it) => reservedPattern.exec(it)?.[1])
     .find((it) => it !== undefined && it !== gitRepo.namespace && hasClaim(it, gitRepo, reservations));
   if (owner === undefined) return "";
   return `namespace ${owner}. Remove the name to use the default, or use {{gitRepo.namespace}} instead of "${owner}".`;
@@ -82,15 +92,17 @@ function hasClaim(owner: string, { namespace, repo }: SelectedGitRepo, { policy,
  * The final gate that has this name, and the remedy; "" if there is none. A tenant can delete or relabel the gate's GitRepo, so
  * the check does not need that GitRepo to exist: each word of the name is tried as the name of a GitRepo.
  */
-function ofFinalGate({ rule, gitRepo, place }: Writer, { installation, finalRulesOf }: Reservations): string {
+function describeOwningGate({ rule, gitRepo, markName }: Writer, { installation, getFinalRules }: Reservations): string {
   if (rule.isFinal) return "";
-  const key = contextKey(installation, place);
+  const key = getContextKey(installation, markName);
   const words = rule.namedAt === undefined ? [] : (key.match(/[a-z0-9.-]+/g) ?? []);
   for (const name of new Set([gitRepo.name, ...words])) {
     const named = { ...gitRepo, name };
-    const gate = finalRulesOf(named).find((it) => isGate(it) && contextKey(installation, markNameOf(it, named)) === key);
+    const gate = getFinalRules(named).find(
+      (it) => isGateRule(it) && getContextKey(installation, getRuleMarkName(it, named)) === key,
+    );
     if (gate !== undefined)
-      return `the final gate "${gate.destination}" of ${nameOf(gate.notification)}. Remove this destination, or use a different context.`;
+      return `the final gate "${gate.destination}" of ${formatNotificationName(gate.notification)}. Remove this destination, or use a different context.`;
   }
   return "";
 }

@@ -129,7 +129,7 @@ targets:
       older,
       notification(spec("prod")),
       notification(spec("dev"), { name: "third" }),
-    ]).rulesOf(gitRepo());
+    ]).getRules(gitRepo());
     expect(rules.map((it) => `${it.notification.name} ${it.target}`)).toEqual(["older prod", "older ", "third dev"]);
     expect(problems.map((it) => it.problem.message)[0]).toContain(
       'already writes the commit status "fleet/fleet-default/shop (prod)"',
@@ -151,7 +151,7 @@ describe("targets that write one context", () => {
   const problemsFor = (context: string) => {
     const targets = "[{ name: dev, match: { clusterName: a } }, { name: prod, match: { clusterName: b } }]";
     const destinations = `[{ name: status, github: { commitStatus: { context: "${context}" } } }]`;
-    const { problems } = resolveRules([notification(`destinations: ${destinations}\ntargets: ${targets}`)]).rulesOf(gitRepo());
+    const { problems } = resolveRules([notification(`destinations: ${destinations}\ntargets: ${targets}`)]).getRules(gitRepo());
     return problems.map((it) => it.problem.message);
   };
 

@@ -224,7 +224,7 @@ describe("two commit statuses in one context", () => {
   const younger = notification(status, { name: "a-younger", created: "2026-11-02T00:00:00Z" });
 
   test("the newer one gets a problem, and is not sent", () => {
-    const { rules, problems } = resolveRules([younger, older]).rulesOf(gitRepo());
+    const { rules, problems } = resolveRules([younger, older]).getRules(gitRepo());
     expect(rules.map((it) => it.notification.name)).toEqual(["older"]);
     expect(problems.map((it) => [it.notification.name, it.problem.code, it.problem.message])).toMatchInlineSnapshot(`
       [
@@ -239,7 +239,7 @@ describe("two commit statuses in one context", () => {
 
   test("a muted one takes no part", () => {
     const muted = notification(`${status}\nsuspend: true`, { name: "older", created: "2026-11-01T00:00:00Z" });
-    const { rules, problems } = resolveRules([younger, muted]).rulesOf(gitRepo());
+    const { rules, problems } = resolveRules([younger, muted]).getRules(gitRepo());
     expect(rules.map((it) => `${it.notification.name} ${it.suspended}`)).toEqual(["a-younger false", "older true"]);
     expect(problems).toEqual([]);
   });
@@ -252,7 +252,7 @@ describe("two commit statuses in one context", () => {
       created: "2026-10-01T00:00:00Z",
     });
     const writerOn = (repo: string) => {
-      const { rules, problems } = resolveRules([younger, onGhes], { isOwnHost: (it) => it === "github.com" }).rulesOf({
+      const { rules, problems } = resolveRules([younger, onGhes], { isOwnHost: (it) => it === "github.com" }).getRules({
         ...gitRepo(),
         repo,
       });
@@ -261,7 +261,7 @@ describe("two commit statuses in one context", () => {
     };
     expect(writerOn("https://github.com/acme/shop")).toEqual(["a-younger", "ghes"]);
     expect(writerOn("https://ghes.example.com/acme/shop")).toEqual(["a-younger", "ghes"]);
-    expect(resolveRules([younger, onGhes], { isOwnHost: () => true }).rulesOf(gitRepo()).problems).toEqual([]);
+    expect(resolveRules([younger, onGhes], { isOwnHost: () => true }).getRules(gitRepo()).problems).toEqual([]);
   });
 
   const named = (context: string, name: string) => {
@@ -269,7 +269,7 @@ describe("two commit statuses in one context", () => {
   };
   const losersOf = (notifications: readonly Notification[]) => {
     return resolveRules(notifications)
-      .rulesOf(gitRepo())
+      .getRules(gitRepo())
       .problems.map((it) => it.notification.name);
   };
 
@@ -293,6 +293,6 @@ describe("two commit statuses in one context", () => {
 
   test("webhooks and comments do not conflict", () => {
     const comment = (name: string) => notification("destinations: [{ name: pr, github: { pullRequestComment: {} } }]", { name });
-    expect(resolveRules([comment("a"), comment("b")]).rulesOf(gitRepo()).problems).toEqual([]);
+    expect(resolveRules([comment("a"), comment("b")]).getRules(gitRepo()).problems).toEqual([]);
   });
 });

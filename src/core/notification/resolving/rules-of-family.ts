@@ -1,25 +1,25 @@
-import { addressOf } from "../../destination/receiver.ts";
+import { getReceiverAddress } from "../../destination/receiver.ts";
 import { isAppEvent } from "../../event-schema/event-types.ts";
 import type { Rule } from "../rule.ts";
-import { coversNamespace, selectsAll } from "./match.ts";
+import { coversNamespace, selectsAllGitRepos } from "./match.ts";
 import { isClusterEvent } from "../schema/destination-events.ts";
-import { type Chain, type Family, overrideChains, winningChain, workspaceChain } from "./chains.ts";
-import { placedDestinations } from "../schema/placed-destinations.ts";
+import { type Chain, type Family, listOverrideChains, getWinningChain, getWorkspaceChain } from "./chains.ts";
+import { listSpecDestinations } from "../schema/list-destinations.ts";
 
-type RulesOfChain = (chain: Chain) => readonly Rule[];
+type ChainRuleBuilder = (chain: Chain) => readonly Rule[];
 
 /** The rules of a GitRepo that all members select. An override that has lost keeps only the destinations that it alone adds. */
-export function gitRepoRulesOf(family: Family, rulesOf: RulesOfChain): readonly Rule[] {
-  const winning = winningChain(family);
-  const losing = overrideChains(family).filter((chain) => chain.some((it) => !winning.includes(it)));
-  const taken = new Set(winning.flatMap((it) => placedDestinations(it.spec)).map((it) => it.written.name));
-  const added = firstOfEach(losing.map(rulesOf)).filter((it) => !taken.has(it.destination));
-  return [...rulesOf(winning), ...added];
+export function buildFamilyRules(family: Family, buildRules: ChainRuleBuilder): readonly Rule[] {
+  const winning = getWinningChain(family);
+  const losing = listOverrideChains(family).filter((chain) => chain.some((it) => !winning.includes(it)));
+  const taken = new Set(winning.flatMap((it) => listSpecDestinations(it.spec)).map((it) => it.configured.name));
+  const added = dedupeByDestination(losing.map(buildRules)).filter((it) => !taken.has(it.destination));
+  return [...buildRules(winning), ...added];
 }
 
 /** One rule for each destination and target of a namespace, apart from any GitRepo. The workspace's own levels come first. */
-export function workspaceRulesOf(family: Family, rulesOf: RulesOfChain): readonly Rule[] {
-  return firstOfEach(rulesByOverride(family, rulesOf).map((it) => it.rules));
+export function buildWorkspaceRules(family: Family, buildRules: ChainRuleBuilder): readonly Rule[] {
+  return dedupeByDestination(groupRulesByOverride(family, buildRules).map((it) => it.rules));
 }
 
 /** One receiver of a destination's events about clusters. */
@@ -41,21 +41,28 @@ const aloneSuffix = "+alone";
  * The receivers of a namespace's clusters, in one list for each destination. An override for some GitRepos adds a receiver if it
  * has an address of its own.
  */
-export function clusterReceiversOf(family: Family, rulesOf: RulesOfChain, namespace: string): readonly ClusterReceiver[][] {
-  const coversAll = workspaceChain(family).every((it) => selectsAll(it) && coversNamespace(it, namespace));
+export function buildClusterReceivers(
+  family: Family,
+  buildRules: ChainRuleBuilder,
+  namespace: string,
+): readonly ClusterReceiver[][] {
+  const coversAll = getWorkspaceChain(family).every((it) => selectsAllGitRepos(it) && coversNamespace(it, namespace));
   // An override can select GitRepos that its default does not, and then applies alone.
-  const alone = coversAll ? [] : rulesByOverride({ ...family, top: [] }, rulesOf);
-  const lists = [...rulesByOverride(family, rulesOf), ...alone.map((it) => ({ ...it, override: it.override + aloneSuffix }))];
-  const placeOf = ({ destination, target, targets, config }: Rule) =>
-    JSON.stringify([destination, target, targets.targets.map((it) => it.match), addressOf(config)]);
+  const alone = coversAll ? [] : groupRulesByOverride({ ...family, top: [] }, buildRules);
+  const lists = [
+    ...groupRulesByOverride(family, buildRules),
+    ...alone.map((it) => ({ ...it, override: it.override + aloneSuffix })),
+  ];
+  const getReceiverKey = ({ destination, target, targets, config }: Rule) =>
+    JSON.stringify([destination, target, targets.targets.map((it) => it.match), getReceiverAddress(config)]);
   const [byDestination, served] = [new Map<string, ClusterReceiver[]>(), new Set<string>()];
   for (const { override, rules: all } of lists) {
-    const asking = all.filter((it) => [...it.events].some(isClusterEvent));
-    for (const [name, rules] of Map.groupBy(asking, (it) => it.destination)) {
+    const subscribed = all.filter((it) => [...it.events].some(isClusterEvent));
+    for (const [name, rules] of Map.groupBy(subscribed, (it) => it.destination)) {
       const receivers = byDestination.get(name) ?? [];
-      if (rules.every((it) => served.has(placeOf(it)))) continue;
+      if (rules.every((it) => served.has(getReceiverKey(it)))) continue;
       if (receivers[0]?.override === "" && !rules.some(wantsOwnClusters)) continue;
-      for (const rule of rules) if (!rule.suspended) served.add(placeOf(rule));
+      for (const rule of rules) if (!rule.suspended) served.add(getReceiverKey(rule));
       const isOnlyForClusters = rules.every((it) => [...it.events].every(isClusterEvent));
       const getsAll = (override === "" && coversAll) || (isOnlyForClusters && !override.endsWith(aloneSuffix));
       receivers.push({ override, rules, isFirst: receivers.length === 0, getsAll });
@@ -67,18 +74,24 @@ export function clusterReceiversOf(family: Family, rulesOf: RulesOfChain, namesp
 
 /** False for an override that only moves the events of GitRepos and bundles. Its program may not expect those of clusters. */
 function wantsOwnClusters({ events, levels }: Rule): boolean {
-  return [...events].some(isAppEvent) || levels?.at(-1)?.written?.events !== undefined;
+  return [...events].some(isAppEvent) || levels?.at(-1)?.configured?.events !== undefined;
 }
 
 /** The rules of the whole workspace under the name "", and then those of each override for some GitRepos. */
-function rulesByOverride(family: Family, rulesOf: RulesOfChain): readonly { override: string; rules: readonly Rule[] }[] {
-  const narrow = family.narrow.map((it) => ({ override: it.identity.name, rules: rulesOf([...workspaceChain(family), it]) }));
-  const rules = workspaceChain(family).length === 0 ? [] : gitRepoRulesOf({ ...family, narrow: [] }, rulesOf);
+function groupRulesByOverride(
+  family: Family,
+  buildRules: ChainRuleBuilder,
+): readonly { override: string; rules: readonly Rule[] }[] {
+  const narrow = family.narrow.map((it) => ({
+    override: it.identity.name,
+    rules: buildRules([...getWorkspaceChain(family), it]),
+  }));
+  const rules = getWorkspaceChain(family).length === 0 ? [] : buildFamilyRules({ ...family, narrow: [] }, buildRules);
   return [{ override: "", rules }, ...narrow];
 }
 
 /** Takes the rules of each destination from the first list that has it, so that no stream has two rules. */
-function firstOfEach(lists: readonly (readonly Rule[])[]): readonly Rule[] {
+function dedupeByDestination(lists: readonly (readonly Rule[])[]): readonly Rule[] {
   const taken = new Set<string>();
   return lists.flatMap((rules) => {
     const fresh = rules.filter((it) => !taken.has(it.destination));

@@ -1,15 +1,23 @@
-import { nameOf, numberOf, objectOf, parseJson } from "../../fleet/raw-value.ts";
-import { familyNameOf, findDefaults, findNamed, hasOwnName, isClusterWide, levelOfInvalid, levelsAbove } from "./chains.ts";
-import { findExcess } from "./excess.ts";
-import { selectsAll } from "./match.ts";
-import { specProblemsOf } from "./resolve-problems.ts";
+import { toName, toNumber, toObject, parseJson } from "../../fleet/raw-value.ts";
+import {
+  getFamilyName,
+  findDefaultNotifications,
+  findNotificationsByName,
+  hasOwnName,
+  isClusterWide,
+  toPlaceholderLevel,
+  findLevelsAbove,
+} from "./chains.ts";
+import { findOverQuota } from "./quotas.ts";
+import { selectsAllGitRepos } from "./match.ts";
+import { findSpecProblems } from "./resolve-problems.ts";
 import type { NotificationIdentity, Problem } from "../rule.ts";
 import type { InvalidNotification, Notification } from "../schema/notification.ts";
 import { parseNotification } from "../schema/parse-notification.ts";
-import { placedDestinations } from "../schema/placed-destinations.ts";
-import { valueAt } from "../schema/problem.ts";
+import { listSpecDestinations } from "../schema/list-destinations.ts";
+import { getValueAtPath } from "../schema/problem.ts";
 import { readSelection, readStages } from "../schema/read-stages.ts";
-import { suspendingOverride, withSuspensions } from "./suspensions.ts";
+import { buildSuspendingOverride, applySuspensions } from "./suspensions.ts";
 
 // This file alone decides which spec of a Notification is in effect: the current one, or the last valid one after an invalid edit.
 
@@ -22,25 +30,25 @@ export interface SavedSpec {
   readonly spec: string;
 }
 
-interface Version {
+interface SpecVersion {
   readonly notification: Notification;
   readonly saved: SavedSpec;
 }
 
 /** A Notification of the cluster, with the specs that may be in effect. */
-export interface Candidates {
+export interface SpecCandidates {
   readonly identity: NotificationIdentity;
   readonly uid: string;
   readonly generation: number;
   readonly rawSpec: unknown;
   /** null if the current spec does not parse. `unparsed` then says why, and what can still be read. */
-  readonly current: Version | null;
+  readonly current: SpecVersion | null;
   readonly unparsed: (InvalidNotification & { readonly problems: readonly Problem[] }) | null;
   /** The spec that was last in effect: `current` itself if there was no edit since, and null if there was none. */
-  readonly previous: Version | null;
+  readonly previous: SpecVersion | null;
 }
 
-export interface InEffect {
+export interface EffectiveSpec {
   /** What the rules are made of; null if there is nothing. */
   readonly notification: Notification | null;
   /** The spec in effect; null if the Notification was never valid. */
@@ -50,22 +58,22 @@ export interface InEffect {
 }
 
 export function readSavedSpec(object: unknown): SavedSpec | null {
-  const { metadata, status } = objectOf(object);
-  const { uid, generation, spec } = objectOf(objectOf(status)["lastValid"]);
-  const isOwn = typeof uid === "string" && uid === objectOf(metadata)["uid"];
-  return isOwn && typeof spec === "string" ? { uid, generation: numberOf(generation), spec } : null;
+  const { metadata, status } = toObject(object);
+  const { uid, generation, spec } = toObject(toObject(status)["lastValid"]);
+  const isOwn = typeof uid === "string" && uid === toObject(metadata)["uid"];
+  return isOwn && typeof spec === "string" ? { uid, generation: toNumber(generation), spec } : null;
 }
 
-/** `rememberedOf` returns the spec that this process has in effect. The status may lag behind it, or be ahead of it. */
-export function readCandidates(
+/** `getCachedSpec` returns the spec that this process has in effect. The status may lag behind it, or be ahead of it. */
+export function readSpecCandidates(
   object: unknown,
-  rememberedOf: (identity: NotificationIdentity) => SavedSpec | null = () => null,
-): Candidates {
+  getCachedSpec: (identity: NotificationIdentity) => SavedSpec | null = () => null,
+): SpecCandidates {
   const parsed = parseNotification(object);
   const { identity, generation } = parsed.kind === "valid" ? parsed.notification : parsed;
-  const { metadata, spec: rawSpec } = objectOf(object);
-  const uid = nameOf(objectOf(metadata)["uid"]);
-  const [newest] = [rememberedOf(identity), readSavedSpec(object)]
+  const { metadata, spec: rawSpec } = toObject(object);
+  const uid = toName(toObject(metadata)["uid"]);
+  const [newest] = [getCachedSpec(identity), readSavedSpec(object)]
     .flatMap((it) => (it?.uid === uid ? it : []))
     .sort((one, other) => other.generation - one.generation);
   const saved = { uid, generation, spec: JSON.stringify(rawSpec) };
@@ -85,31 +93,31 @@ export function readCandidates(
 }
 
 /** A saved spec gets no special trust: it is parsed and resolved like a new one, under the current settings. */
-function parseSaved(object: unknown, saved: SavedSpec): Version | null {
-  const parsed = parseNotification({ ...objectOf(object), spec: parseJson(saved.spec) });
+function parseSaved(object: unknown, saved: SavedSpec): SpecVersion | null {
+  const parsed = parseNotification({ ...toObject(object), spec: parseJson(saved.spec) });
   return parsed.kind === "valid" ? { notification: { ...parsed.notification, generation: saved.generation }, saved } : null;
 }
 
 /** Chooses the spec in effect for each Notification. Levels are merged only if `isComplete`, because a default may be missing. */
-export function chooseSpecs<Read extends Candidates>(
+export function selectEffectiveSpecs<Read extends SpecCandidates>(
   all: readonly Read[],
   { isComplete = true } = {},
-): readonly (Read & InEffect)[] {
+): readonly (Read & EffectiveSpec)[] {
   const chosen = new Map(all.map((it) => [it, it.current ?? it.previous]));
   const rejections = new Map<Read, readonly Problem[]>();
   const invalid = all.flatMap((it) => (it.previous === null && it.unparsed) || []);
-  const othersOf = findingOthers(chosen, invalid);
+  const findDependencies = createDependencyFinder(chosen, invalid);
   const edits = all.flatMap((own) =>
     isComplete && own.current && own.current !== own.previous ? { own, edit: own.current.notification } : [],
   );
   const inEffect = all.flatMap((it) => it.previous?.notification ?? []);
-  const excess = findExcess(
+  const overQuota = findOverQuota(
     edits.map((it) => it.edit),
     inEffect,
   );
-  for (const { own, edit } of edits.sort((one, other) => depthOf(one.edit) - depthOf(other.edit))) {
-    const [previous, tooMany] = [own.previous?.notification, excess.get(edit)];
-    const problems = tooMany ? [tooMany] : findRejection(edit, previous, othersOf(own, edit));
+  for (const { own, edit } of edits.sort((one, other) => getLevelDepth(one.edit) - getLevelDepth(other.edit))) {
+    const [previous, tooMany] = [own.previous?.notification, overQuota.get(edit)];
+    const problems = tooMany ? [tooMany] : findRejection(edit, previous, findDependencies(own, edit));
     if (problems.length === 0) continue;
     chosen.set(own, own.previous);
     rejections.set(own, problems);
@@ -119,27 +127,31 @@ export function chooseSpecs<Read extends Candidates>(
     const problems = own.unparsed?.problems ?? rejections.get(own) ?? [];
     const choice = { ...own, lastValid: version?.saved ?? null, problems };
     if (problems.length === 0) return { ...choice, notification: version?.notification ?? null };
-    const aboveOf = (it: Notification) => levelsAbove(it, othersOf(own, it).others);
-    if (version === null && own.current && excess.has(own.current.notification)) return { ...choice, notification: null };
-    if (version === null) return { ...choice, notification: suspendingOverride(own, aboveOf) };
-    return { ...choice, notification: withSuspensions(version.notification, own.rawSpec, aboveOf(version.notification)) };
+    const findAbove = (it: Notification) => findLevelsAbove(it, findDependencies(own, it).others);
+    if (version === null && own.current && overQuota.has(own.current.notification)) return { ...choice, notification: null };
+    if (version === null) return { ...choice, notification: buildSuspendingOverride(own, findAbove) };
+    return { ...choice, notification: applySuspensions(version.notification, own.rawSpec, findAbove(version.notification)) };
   });
 }
 
 /** Returns a function that finds the few others on which a new spec of `own`, or its previous one, can depend. */
-function findingOthers(chosen: ReadonlyMap<Candidates, Version | null>, invalid: readonly InvalidNotification[]) {
-  const owners = new Map<Notification, Candidates>();
+function createDependencyFinder(
+  chosen: ReadonlyMap<SpecCandidates, SpecVersion | null>,
+  invalid: readonly InvalidNotification[],
+) {
+  const owners = new Map<Notification, SpecCandidates>();
   for (const own of chosen.keys()) for (const it of [own.current, own.previous]) if (it) owners.set(it.notification, own);
-  const invalidByLevel = new Map(invalid.map((it) => [levelOfInvalid(it), it]));
+  const invalidByLevel = new Map(invalid.map((it) => [toPlaceholderLevel(it), it]));
   const versions = [...owners.keys(), ...invalidByLevel.keys()];
-  return (own: Candidates, spec: Notification): Parameters<typeof specProblemsOf>[1] => {
-    const find = (name: string | undefined) => (name === undefined ? [] : findNamed(versions, own.identity.namespace, name));
+  return (own: SpecCandidates, spec: Notification): Parameters<typeof findSpecProblems>[1] => {
+    const find = (name: string | undefined) =>
+      name === undefined ? [] : findNotificationsByName(versions, own.identity.namespace, name);
     const isOther = (it: Notification) => owners.get(it) !== own && chosen.get(owners.get(it) ?? own)?.notification === it;
     const specs = [spec, own.previous?.notification ?? spec];
-    const above = specs.map(familyNameOf).flatMap(find);
+    const above = specs.map(getFamilyName).flatMap(find);
     // If the default does not exist, the message suggests one.
-    const isStray = hasOwnName(spec) && find(familyNameOf(spec)).filter(isOther).every(hasOwnName);
-    const suggested = isStray ? findDefaults(versions, own.identity.namespace) : [];
+    const isDangling = hasOwnName(spec) && find(getFamilyName(spec)).filter(isOther).every(hasOwnName);
+    const suggested = isDangling ? findDefaultNotifications(versions, own.identity.namespace) : [];
     const found = [...new Set([...suggested, ...above, ...[...specs, ...above].flatMap((it) => find(it.spec.targetsFrom))])];
     return { others: found.filter(isOther), invalid: found.flatMap((it) => invalidByLevel.get(it) ?? []) };
   };
@@ -153,38 +165,38 @@ function findingOthers(chosen: ReadonlyMap<Candidates, Version | null>, invalid:
 function findRejection(
   edit: Notification,
   previous: Notification | undefined,
-  around: Parameters<typeof specProblemsOf>[1],
+  dependencies: Parameters<typeof findSpecProblems>[1],
 ): readonly Problem[] {
-  const problems = specProblemsOf(edit, around);
+  const problems = findSpecProblems(edit, dependencies);
   if (problems.length === 0) return [];
   if (previous !== undefined) {
-    const before = new Set(specProblemsOf(previous, around).map((it) => keyOfProblem(it, previous)));
-    return problems.every((it) => before.has(keyOfProblem(it, edit))) ? [] : problems;
+    const before = new Set(findSpecProblems(previous, dependencies).map((it) => getProblemKey(it, previous)));
+    return problems.every((it) => before.has(getProblemKey(it, edit))) ? [] : problems;
   }
-  const inherited = levelsAbove(edit, around.others).flatMap((it) => placedDestinations(it.spec));
-  const breaksInherited = placedDestinations(edit.spec)
-    .filter(({ written }) => inherited.some((it) => it.written.name === written.name))
+  const inherited = findLevelsAbove(edit, dependencies.others).flatMap((it) => listSpecDestinations(it.spec));
+  const breaksInherited = listSpecDestinations(edit.spec)
+    .filter(({ configured }) => inherited.some((it) => it.configured.name === configured.name))
     .some(({ path }) => problems.some((it) => path.every((step, index) => it.path[index] === step)));
   return breaksInherited ? problems : [];
 }
 
 /** Names take the place of indexes, which change when a list is edited. */
-function keyOfProblem({ code, path }: Problem, { spec }: Notification): string {
+function getProblemKey({ code, path }: Problem, { spec }: Notification): string {
   const steps = path.map((step, index) =>
-    typeof step === "number" ? valueAt({ spec }, [...path.slice(0, index + 1), "name"]) : step,
+    typeof step === "number" ? getValueAtPath({ spec }, [...path.slice(0, index + 1), "name"]) : step,
   );
   return JSON.stringify([code, ...steps]);
 }
 
 /** An override is checked against the levels above it, so those are chosen first. */
-function depthOf(notification: Notification): number {
+function getLevelDepth(notification: Notification): number {
   if (isClusterWide(notification)) return 0;
   if (!hasOwnName(notification)) return 1;
-  return selectsAll(notification) ? 2 : 3;
+  return selectsAllGitRepos(notification) ? 2 : 3;
 }
 
 /** The arguments of `resolveRules`. */
-export function splitByValidity(all: readonly (Candidates & InEffect)[]) {
+export function splitByValidity(all: readonly (SpecCandidates & EffectiveSpec)[]) {
   return {
     valid: all.flatMap((it) => it.notification ?? []),
     invalid: all.flatMap((it) => (it.notification === null && it.unparsed) || []),

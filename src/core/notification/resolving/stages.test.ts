@@ -14,13 +14,13 @@ test.each([
   ["the first by name", [notification(spec(2), { name: "b" }), notification(spec(1), { name: "a" })]],
 ])("the gauge's targets come from %s", (_, notifications) => {
   for (const all of [notifications, notifications.toReversed()])
-    expect(resolveRules(all).finestTargetsOf(gitRepo()).targets[0]?.timing.settleMs).toBe(1_000);
+    expect(resolveRules(all).getFinestTargets(gitRepo()).targets[0]?.timing.settleMs).toBe(1_000);
 });
 
 test.each([
   ["fleet-default", false],
   ["team", true],
 ])("the targets of a Notification in %s are a tenant's: %s", (namespace, isOfTenant) => {
-  const { lists } = resolveRules([notification(spec(1, prod), { namespace })]).stageSourcesOf(gitRepo({ namespace }));
+  const { lists } = resolveRules([notification(spec(1, prod), { namespace })]).getStageSources(gitRepo({ namespace }));
   expect(lists.map((it) => it.isOfTenant)).toEqual([isOfTenant]);
 });

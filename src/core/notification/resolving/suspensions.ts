@@ -1,4 +1,4 @@
-import { listOf, nameOf, objectOf } from "../../fleet/raw-value.ts";
+import { toArray, toName, toObject } from "../../fleet/raw-value.ts";
 import type { Notification } from "../schema/notification.ts";
 import { readSelection } from "../schema/read-stages.ts";
 
@@ -13,23 +13,23 @@ interface Part {
 }
 
 /** Copies each `suspend: true` of a rejected spec. Returns `notification` itself if there is none. */
-export function withSuspensions(notification: Notification, rawSpec: unknown, above: readonly Notification[]): Notification {
+export function applySuspensions(notification: Notification, rawSpec: unknown, above: readonly Notification[]): Notification {
   const parts = [notification, ...above].flatMap(({ spec }): readonly Part[] => [spec, ...(spec.targets ?? [])]);
   const spec = suspendPart(notification.spec, rawSpec, parts);
   return spec === notification.spec ? notification : { ...notification, spec: spec as Notification["spec"] };
 }
 
 /** An override that was never valid, reduced to its `suspend: true`. null if it has none, or if its selection cannot be read. */
-export function suspendingOverride(
+export function buildSuspendingOverride(
   { identity, rawSpec }: { identity: Notification["identity"]; rawSpec: unknown },
-  aboveOf: (notification: Notification) => readonly Notification[],
+  findAbove: (notification: Notification) => readonly Notification[],
 ): Notification | null {
   const spec = readSelection({ spec: rawSpec }, identity);
   const fields = ["overrides", "gitRepos", "helmOps"] as const;
-  if (fields.some((it) => objectOf(rawSpec)[it] !== undefined && spec[it] === undefined)) return null;
+  if (fields.some((it) => toObject(rawSpec)[it] !== undefined && spec[it] === undefined)) return null;
   const empty = { identity, generation: 0, creationMs: 0, spec };
-  const above = aboveOf(empty);
-  const suspending = withSuspensions(empty, rawSpec, above);
+  const above = findAbove(empty);
+  const suspending = applySuspensions(empty, rawSpec, above);
   return above.length === 0 || suspending === empty ? null : suspending;
 }
 
@@ -37,7 +37,7 @@ function suspendPart(part: Part, raw: unknown, known: readonly Part[]): Part {
   const targets = suspendEntries(part, { list: "targets", raw, known });
   const destinations = suspendEntries(part, { list: "destinations", raw, known });
   const changes = {
-    ...(objectOf(raw)["suspend"] === true && { suspend: true }),
+    ...(toObject(raw)["suspend"] === true && { suspend: true }),
     ...(targets !== null && { targets }),
     ...(destinations !== null && { destinations }),
   };
@@ -54,8 +54,8 @@ function suspendEntries(
 ): readonly Part[] | null {
   const entries = new Map(part[list]?.map((it) => [it.name, it]));
   let isChanged = false;
-  for (const rawEntry of listOf(objectOf(raw)[list])) {
-    const name = nameOf(objectOf(rawEntry)["name"]);
+  for (const rawEntry of toArray(toObject(raw)[list])) {
+    const name = toName(toObject(rawEntry)["name"]);
     const before = entries.get(name) ?? { name };
     const after = suspendPart(before, rawEntry, known);
     if (after === before || !known.some((it) => it[list]?.some((entry) => entry.name === name))) continue;

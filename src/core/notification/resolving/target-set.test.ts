@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { clusterNotification, gitRepo, notification } from "../../../../test/modules/notifications/make-notification.ts";
-import { repositoryPolicy } from "./repository-policy.ts";
+import { createRepositoryPolicy } from "./repository-policy.ts";
 import { resolveRules } from "./resolve.ts";
 import { traceRule } from "./trace-rule.ts";
 
-const policy = repositoryPolicy([{ namespace: "granted", repository: "acme/shop" }]);
+const policy = createRepositoryPolicy([{ namespace: "granted", repository: "acme/shop" }]);
 const urlSecretRef = { namespace: "signalman", name: "platform-secret", key: "url" };
 const slack = { webhook: { preset: "slack", urlSecretRef } };
 const teams = { webhook: { preset: "teams", urlSecretRef } };
@@ -35,7 +35,7 @@ function resolve(
     notification(JSON.stringify(override), { namespace }),
   ];
   const resolution = resolveRules(levels, { policy });
-  const { rules } = resolution.rulesOf(gitRepo({ namespace }));
+  const { rules } = resolution.getRules(gitRepo({ namespace }));
   const withSecret = rules.filter((it) => JSON.stringify(it.config).includes(urlSecretRef.name)).map((it) => it.target);
   return { levels, rules, withSecret, problems: resolution.problems.map((it) => it.problem) };
 }

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { clusterNotification, notification, rulesOf } from "../../../../test/modules/notifications/make-notification.ts";
 import type { Notification } from "../schema/notification.ts";
 import { formatPath } from "../schema/problem.ts";
-import { wholeDestination } from "./target-set.ts";
+import { getMergedDestination } from "./target-set.ts";
 import { traceRule, type TracedRule } from "./trace-rule.ts";
 
 const upper = clusterNotification(`
@@ -170,7 +170,7 @@ test("for any levels, a field's value is found at its traced place", () => {
         upper: clusterNotification(spec({ webhook: first }, second)),
         lower: notification(unnamed(spec(third, fourth))),
       };
-      const whole = wholeDestination([pair.upper.spec, pair.lower.spec], { target: "prod", destination: "chat" });
+      const whole = getMergedDestination([pair.upper.spec, pair.lower.spec], { target: "prod", destination: "chat" });
       const { fields } = traced(pair, "chat prod");
       for (const { field, value, from } of fields) {
         if (from === null || ["match", "timing", "modified"].includes(String(field[0]))) continue;

@@ -1,16 +1,16 @@
-import { oneOf, printable } from "../../fields/found.ts";
-import { nearest } from "../../text/suggest.ts";
-import { comparedTexts } from "../conditions/compared-texts.ts";
+import { formatChoices, quotePrintable } from "../../fields/format-value.ts";
+import { findClosestMatch } from "../../text/suggest.ts";
+import { findComparedTexts } from "../conditions/compared-texts.ts";
 import type { Problem } from "../rule.ts";
 import type { InvalidNotification, Notification } from "../schema/notification.ts";
-import { finalNamesOf } from "./final-destinations.ts";
-import { withTargetsFrom } from "./targets-from.ts";
-import { placedDestinations } from "../schema/placed-destinations.ts";
-import { familyNameOf, isClusterWide, levelOfInvalid, scopeOf, scopesFor } from "./chains.ts";
-import { indexBy, memoize } from "./lookup.ts";
+import { getFinalNames } from "./final-destinations.ts";
+import { applyTargetsFrom } from "./targets-from.ts";
+import { listSpecDestinations } from "../schema/list-destinations.ts";
+import { getFamilyName, isClusterWide, toPlaceholderLevel, getScopePrefix, listVisibleScopes } from "./chains.ts";
+import { createIndex, memoize } from "./lookup.ts";
 
 /** The Notifications from which a Notification can get further targets. */
-export interface Surroundings {
+export interface WarningContext {
   readonly valid: readonly Notification[];
   readonly invalid: readonly InvalidNotification[];
   /** False for files: the cluster may have further levels. */
@@ -21,80 +21,80 @@ export interface Surroundings {
  * Finds each name that a `when` compares with `target.name`, and that no target has. These are warnings: the Notification stays
  * in force. There are none while some of its targets cannot be read.
  */
-export function unknownTargetsOf(own: Notification, around: Surroundings): readonly Problem[] {
-  const compared = compareOnce([own], () => comparisonsIn(own));
+export function findUnknownTargets(own: Notification, context: WarningContext): readonly Problem[] {
+  const compared = compareOnce([own], () => findTargetComparisons(own));
   if (compared.length === 0) return [];
   const isUpper = isClusterWide(own);
-  const family = describeFamily(own, around);
-  const ownNames = targetNamesOf([own], around);
+  const family = describeFamily(own, context);
+  const ownNames = listTargetNames([own], context);
   const joinedNames = ownNames && family.names && [...new Set([...ownNames, ...family.names])];
-  const finalNames = finalNamesOf(own.spec);
+  const finalNames = getFinalNames(own.spec);
   return compared.flatMap(({ text, line, column, path, destination }) => {
     const isFinal = finalNames.has(destination);
     const names = isFinal ? ownNames : joinedNames;
     if (names === null || names.includes(text)) return [];
-    const isSure = around.isComplete || isFinal || (!isUpper && family.size > 1);
-    const doubt = isSure
+    const isCertain = context.isComplete || isFinal || (!isUpper && family.size > 1);
+    const caveat = isCertain
       ? ""
-      : `, unless a ${isUpper ? "" : "Cluster"}Notification "${familyNameOf(own)}" in the cluster adds it`;
+      : `, unless a ${isUpper ? "" : "Cluster"}Notification "${getFamilyName(own)}" in the cluster adds it`;
     // The status of a ClusterNotification may have readers in many tenants, so it lists no tenant's targets.
-    const remedy = remedyFor(text, isUpper ? (ownNames ?? []) : names);
-    const message = `Line ${line}, column ${column}: target.name is never ${printable(text)}: no target has that name${doubt}. ${remedy}`;
+    const remedy = suggestRemedy(text, isUpper ? (ownNames ?? []) : names);
+    const message = `Line ${line}, column ${column}: target.name is never ${quotePrintable(text)}: no target has that name${caveat}. ${remedy}`;
     return [{ code: "UnknownTarget", path, message, at: { line, column } }];
   });
 }
 
-const compareOnce = memoize<ReturnType<typeof comparisonsIn>>();
+const compareOnce = memoize<ReturnType<typeof findTargetComparisons>>();
 
-function comparisonsIn(own: Notification) {
-  return conditionsOf(own).flatMap(({ when, ...place }) =>
+function findTargetComparisons(own: Notification) {
+  return listConditions(own).flatMap(({ when, ...location }) =>
     // The clusters outside of all targets have the name "".
-    comparedTexts(when, ["target", "name"]).flatMap((it) => (it.text === "" ? [] : { ...it, ...place })),
+    findComparedTexts(when, ["target", "name"]).flatMap((it) => (it.text === "" ? [] : { ...it, ...location })),
   );
 }
 
-const familyKeysOf = (it: Notification) => [familyNameOf(it), scopeOf(it.identity) + familyNameOf(it)];
-const findValid = indexBy(familyKeysOf);
-const findInvalid = indexBy((it: InvalidNotification) => familyKeysOf(levelOfInvalid(it)));
+const getFamilyKeys = (it: Notification) => [getFamilyName(it), getScopePrefix(it.identity) + getFamilyName(it)];
+const findValid = createIndex(getFamilyKeys);
+const findInvalid = createIndex((it: InvalidNotification) => getFamilyKeys(toPlaceholderLevel(it)));
 const familiesOnce = memoize<Map<string, { size: number; names: readonly string[] | null }>>();
 
 /** The members of its family that a Notification can see, itself included. It is the same for all overrides of a namespace. */
-function describeFamily(own: Notification, around: Surroundings) {
-  const keys = (isClusterWide(own) ? [""] : scopesFor(own.identity.namespace)).map((it) => it + familyNameOf(own));
-  const families = familiesOnce([around], () => new Map());
-  const known = families.get(keys.join());
-  if (known !== undefined) return known;
-  const members = findValid(around.valid, keys);
-  const names = findInvalid(around.invalid, keys).length > 0 ? null : targetNamesOf(members, around);
+function describeFamily(own: Notification, context: WarningContext) {
+  const keys = (isClusterWide(own) ? [""] : listVisibleScopes(own.identity.namespace)).map((it) => it + getFamilyName(own));
+  const families = familiesOnce([context], () => new Map());
+  const cached = families.get(keys.join());
+  if (cached !== undefined) return cached;
+  const members = findValid(context.valid, keys);
+  const names = findInvalid(context.invalid, keys).length > 0 ? null : listTargetNames(members, context);
   families.set(keys.join(), { size: members.length, names });
   return { size: members.length, names };
 }
 
-function remedyFor(text: string, names: readonly string[]): string {
-  const near = nearest(text, names);
-  const byStage = `stage == ${printable(near ?? text)}, which also matches stages derived from labels and names.`;
+function suggestRemedy(text: string, names: readonly string[]): string {
+  const suggestion = findClosestMatch(text, names);
+  const byStage = `stage == ${quotePrintable(suggestion ?? text)}, which also matches stages derived from labels and names.`;
   if (names.length === 0) return `There are no targets, so it is always "". Add the target, or use ${byStage}`;
-  return `${near === null ? "" : `Did you mean "${near}"? `}Use a target name (${oneOf(names)}), or use ${byStage}`;
+  return `${suggestion === null ? "" : `Did you mean "${suggestion}"? `}Use a target name (${formatChoices(names)}), or use ${byStage}`;
 }
 
 /** The names of the targets of these Notifications, including `targetsFrom`; null if that source cannot be read. */
-function targetNamesOf(levels: readonly Notification[], { valid, invalid }: Surroundings): readonly string[] | null {
+function listTargetNames(levels: readonly Notification[], { valid, invalid }: WarningContext): readonly string[] | null {
   const takesFromInvalid = ({ identity, spec }: Notification) =>
     spec.targetsFrom !== undefined &&
     invalid.some(
       (it) => it.name === spec.targetsFrom && (it.kind === "ClusterNotification" || it.namespace === identity.namespace),
     );
-  const completed = levels.map((it) => withTargetsFrom(it, valid));
-  if (levels.some(takesFromInvalid) || completed.some((it) => it.problems.length > 0)) return null;
-  return [...new Set(completed.flatMap((it) => it.notification.spec.targets ?? []).map((it) => it.name))];
+  const expanded = levels.map((it) => applyTargetsFrom(it, valid));
+  if (levels.some(takesFromInvalid) || expanded.some((it) => it.problems.length > 0)) return null;
+  return [...new Set(expanded.flatMap((it) => it.notification.spec.targets ?? []).map((it) => it.name))];
 }
 
 /** Every `when` of the destinations and of their follow-ups, with its path. */
-export function conditionsOf(own: Notification): readonly { when: string; path: Problem["path"]; destination: string }[] {
-  return placedDestinations(own.spec).flatMap(({ written: { name, when, webhook }, path }) => {
-    const requests = (webhook?.followUp?.requests ?? []).map((it, place) => ({
+export function listConditions(own: Notification): readonly { when: string; path: Problem["path"]; destination: string }[] {
+  return listSpecDestinations(own.spec).flatMap(({ configured: { name, when, webhook }, path }) => {
+    const requests = (webhook?.followUp?.requests ?? []).map((it, index) => ({
       when: it.when,
-      below: ["webhook", "followUp", "requests", place],
+      below: ["webhook", "followUp", "requests", index],
     }));
     return [{ when, below: [] }, ...requests].flatMap((it) =>
       it.when === undefined ? [] : { when: it.when, path: [...path, ...it.below, "when"], destination: name },

@@ -1,32 +1,32 @@
 import type { Problem } from "../rule.ts";
-import { incompletenessOf } from "../schema/incomplete.ts";
+import { validateMergedDestination } from "../schema/validate-merged.ts";
 import type { Notification, NotificationProblem } from "../schema/notification.ts";
-import type { WrittenSpec } from "../schema/written-target.ts";
-import { finalNamesOf } from "./final-destinations.ts";
+import type { LevelSpec } from "../schema/target-spec.ts";
+import { getFinalNames } from "./final-destinations.ts";
 import type { Inheritance } from "./inheritance.ts";
 import { coversNamespace } from "./match.ts";
 import type { Trust } from "./repository-policy.ts";
-import { destinationsIn, inheritanceOf, targetSetOf } from "./target-set.ts";
-import { isClusterWide, specsOf } from "./chains.ts";
+import { listTargetDestinations, resolveInheritance, buildTargetSet } from "./target-set.ts";
+import { isClusterWide, listSpecs } from "./chains.ts";
 
 /** One problem for each override of a Notification that does not inherit secrets of its ClusterNotification. */
-export function withheldSecrets(
+export function findWithheldSecrets(
   { identity, spec }: Notification,
   { above, trust }: { above: readonly Notification[]; trust: Trust },
 ): readonly NotificationProblem[] {
   const upper = above.find(isClusterWide);
-  const specs = [...specsOf(above), spec];
+  const specs = [...listSpecs(above), spec];
   if (upper === undefined || !coversNamespace(upper, identity.namespace)) return [];
-  const final = finalNamesOf(upper.spec);
-  const found = targetSetOf(specs).targets.flatMap(({ name: target }) =>
-    destinationsIn(upper.spec, target).flatMap((destination) => {
-      const place = { target, destination: destination.name };
-      const inheritance = inheritanceOf(specs, place, trust);
+  const final = getFinalNames(upper.spec);
+  const found = buildTargetSet(specs).targets.flatMap(({ name: target }) =>
+    listTargetDestinations(upper.spec, target).flatMap((destination) => {
+      const key = { target, destination: destination.name };
+      const inheritance = resolveInheritance(specs, key, trust);
       if (final.has(destination.name) || inheritance === null || inheritance.withheld.length === 0) return [];
       // What the workspace's override has changed is shown there.
-      if (inheritanceOf([upper.spec, spec], place, trust)?.closed.length === 0) return [];
-      const path = pathOf(spec, place);
-      return [{ code: "SecretNotInherited", path, message: messageOf(inheritance, upper.identity.name) }];
+      if (resolveInheritance([upper.spec, spec], key, trust)?.closed.length === 0) return [];
+      const path = getDestinationPath(spec, key);
+      return [{ code: "SecretNotInherited", path, message: formatMessage(inheritance, upper.identity.name) }];
     }),
   );
   return [...new Map(found.map((it) => [JSON.stringify(it), it])).values()].map((problem) => ({
@@ -35,20 +35,20 @@ export function withheldSecrets(
   }));
 }
 
-function messageOf({ whole, closed, withheld }: Inheritance, owner: string): string {
-  const result = incompletenessOf(whole).length > 0 ? "is not sent" : "is sent without those settings";
+function formatMessage({ merged, closed, withheld }: Inheritance, owner: string): string {
+  const result = validateMergedDestination(merged).length > 0 ? "is not sent" : "is sent without those settings";
   return (
-    `Destination "${whole.name}" changes ${closed.join(", ")}, so it does not inherit ${withheld.join(", ")} from ClusterNotification ` +
+    `Destination "${merged.name}" changes ${closed.join(", ")}, so it does not inherit ${withheld.join(", ")} from ClusterNotification ` +
     `${owner}, and ${result}. Change only the fields that control when it is sent (events, when, suspend, timing), reference your own Secrets, ` +
     `or ask the platform team to add the field to the destination's overridable list.`
   );
 }
 
 /** The path of the destination's entry in the target, or else of its entry in `spec.destinations`, or else of the spec. */
-function pathOf(spec: WrittenSpec, { target, destination }: { target: string; destination: string }): Problem["path"] {
-  const place = spec.targets?.findIndex((it) => it.name === target) ?? -1;
-  const inTarget = spec.targets?.[place]?.destinations?.findIndex((it) => it.name === destination) ?? -1;
-  if (inTarget !== -1) return ["spec", "targets", place, "destinations", inTarget];
+function getDestinationPath(spec: LevelSpec, { target, destination }: { target: string; destination: string }): Problem["path"] {
+  const targetIndex = spec.targets?.findIndex((it) => it.name === target) ?? -1;
+  const inTarget = spec.targets?.[targetIndex]?.destinations?.findIndex((it) => it.name === destination) ?? -1;
+  if (inTarget !== -1) return ["spec", "targets", targetIndex, "destinations", inTarget];
   const index = spec.destinations?.findIndex((it) => it.name === destination) ?? -1;
   return index === -1 ? ["spec"] : ["spec", "destinations", index];
 }

@@ -1,13 +1,13 @@
-import { oneOf } from "../../fields/found.ts";
-import type { Complaint } from "../../fields/shared-schemas.ts";
-import type { WrittenDestination } from "./written-destination.ts";
+import { formatChoices } from "../../fields/format-value.ts";
+import type { FieldError } from "../../fields/shared-schemas.ts";
+import type { DestinationSpec } from "./destination-spec.ts";
 import type { EventType } from "../rule.ts";
 import { hostEvents } from "../../destination/event-types.ts";
 import { historyEvents } from "../../destination/kinds/history-config.ts";
-import { chosenHost, hostConfig } from "../../destination/written-host.ts";
+import { findConfiguredHost, buildHostConfig } from "../../destination/host-spec.ts";
 import { hostKinds } from "../../destination/kinds.ts";
-import { presetOf } from "./with-preset.ts";
-import { eventsOfTroubles } from "../../app/troubles.ts";
+import { getDestinationPreset } from "./apply-preset.ts";
+import { listProblemEvents } from "../../app/problem-kinds.ts";
 import { isAppEvent } from "../../event-schema/event-types.ts";
 
 /** Events about one bundle on one cluster, and about one cluster. They have their own streams. */
@@ -36,32 +36,32 @@ export const defaultEvents = {
 };
 
 /** The events that a destination with a type gets: its own, or else its preset's, or else those of that type. */
-export function eventsOf(destination: WrittenDestination): readonly EventType[] {
-  const preset = presetOf(destination);
-  const given = destination.events ?? (isWrittenForApps(destination) ? preset?.events.filter(isAppEvent) : preset?.events);
+export function getDestinationEvents(destination: DestinationSpec): readonly EventType[] {
+  const preset = getDestinationPreset(destination);
+  const given = destination.events ?? (hasAppOnlyTemplates(destination) ? preset?.events.filter(isAppEvent) : preset?.events);
   // An alert that nothing ends would stay open for ever, and hide the next one.
   if (given !== undefined && preset?.when !== undefined)
-    return [...new Set([...given, ...eventsOfTroubles((it) => it.pages && given.includes(it.begins))])];
+    return [...new Set([...given, ...listProblemEvents((it) => it.pages && given.includes(it.begins))])];
   if (given !== undefined) return given;
   if (destination.history !== undefined) return defaultEvents.history;
   if (destination.webhook !== undefined) return defaultEvents.webhook;
-  return hostKinds[hostConfig(destination).type].onByDefault;
+  return hostKinds[buildHostConfig(destination).type].onByDefault;
 }
 
 /** True if the user's templates would make nonsense of an event without an app or a GitRepo, such as the channel "#team-". */
-function isWrittenForApps({ webhook: { body, url, channel, headers, query } = {} }: WrittenDestination): boolean {
+function hasAppOnlyTemplates({ webhook: { body, url, channel, headers, query } = {} }: DestinationSpec): boolean {
   const route = JSON.stringify([url, channel, headers, query]);
   const hasFallback = route.includes("#if ");
   return body !== undefined || (/\{\{[^}]*\b(?:apps?|gitRepo)\b/.test(route) && !hasFallback);
 }
 
 /** The entries of `events` that the destination cannot report. */
-export function foreignEvents(destination: WrittenDestination): readonly Complaint[] {
-  const host = chosenHost(destination);
+export function validateHostEvents(destination: DestinationSpec): readonly FieldError[] {
+  const host = findConfiguredHost(destination);
   if (host === null) return [];
-  return (destination.events ?? []).flatMap((event, index): Complaint[] => {
+  return (destination.events ?? []).flatMap((event, index): FieldError[] => {
     if (hostEvents.some((it) => it === event)) return [];
-    const message = `A ${host.name} destination cannot report ${event}; expected ${oneOf(hostEvents)}. Remove it, or use a webhook.`;
+    const message = `A ${host.name} destination cannot report ${event}; expected ${formatChoices(hostEvents)}. Remove it, or use a webhook.`;
     return [{ code: "EventNotTheirs", path: ["events", index], message }];
   });
 }

@@ -1,37 +1,44 @@
 import { z } from "zod";
 import { limits } from "../../limits.ts";
-import { conditionComplaint } from "../conditions/condition-complaint.ts";
+import { validateCondition } from "../conditions/validate-condition.ts";
 import { presetNames, presets } from "../presets/presets.ts";
-import { foreignEvents } from "./destination-events.ts";
+import { validateHostEvents } from "./destination-events.ts";
 import { hostEvents } from "../../destination/event-types.ts";
 import { eventTypes } from "../../event-schema/event-types.ts";
-import { formerEventsNames } from "./former-events.ts";
-import { hostSchema, accountCel } from "../../destination/host-schema.ts";
+import { legacyEventsNames } from "./legacy-events.ts";
+import { createHostSchema, buildAccountCel } from "../../destination/host-schema.ts";
 import { historySchema } from "../../destination/kinds/history-config.ts";
-import { historyCel, historyComplaints } from "./history-complaints.ts";
-import { incompletenessOf } from "./incomplete.ts";
-import { type CelRule, checked, type Complaint, dnsLabel, setOf, text } from "../../fields/shared-schemas.ts";
+import { historyCel, validateHistoryDestination } from "./validate-history.ts";
+import { validateMergedDestination } from "./validate-merged.ts";
+import {
+  type CelRule,
+  addValidation,
+  type FieldError,
+  createDnsLabelSchema,
+  createSetSchema,
+  createTextSchema,
+} from "../../fields/shared-schemas.ts";
 import { clusterSecretSchema, type SecretSchema, secretSchema } from "../../fields/secret-schema.ts";
-import { webhookFieldNames, webhookSchema } from "./webhook-schema.ts";
-import type { WrittenDestination } from "./written-destination.ts";
+import { webhookFieldNames, createWebhookSchema } from "./webhook-schema.ts";
+import type { DestinationSpec } from "./destination-spec.ts";
 import { type HostName, hostNames, hosts } from "../../destination/hosts.ts";
-import type { WrittenHost } from "../../destination/written-host.ts";
+import type { HostSpec } from "../../destination/host-spec.ts";
 
 const common = {
-  name: dnsLabel("a valid name", limits.destinationNameMax).describe(
+  name: createDnsLabelSchema("a valid name", limits.destinationNameMax).describe(
     "Destination name, unique in the Notification. Streams are stored under this name.",
   ),
-  events: setOf(z.enum(eventTypes), { max: eventTypes.length })
+  events: createSetSchema(z.enum(eventTypes), { max: eventTypes.length })
     .optional()
     .describe(
       "Events to send. Default for git hosts: GitRepoDeploying (except for repositoryDispatch), GitRepoReady, GitRepoFailed, GitRepoRolledBack and, for comments, GitRepoWaiting. " +
         "Default for webhooks: the preset's events or, without a preset, GitRepoReady, GitRepoFailed, GitRepoRolledBack and GitRepoDegraded.",
     ),
-  when: text({
+  when: createTextSchema({
     max: limits.conditionMax,
     code: "MissingField",
     allowed: 'a valid expression. Specify a condition on the event, and quote it if it starts with "!"',
-    complain: conditionComplaint,
+    validate: validateCondition,
   })
     .optional()
     .describe(
@@ -85,11 +92,11 @@ const platformFields = {
 };
 
 /** The fields that choose the type of a destination. */
-function types(secret: SecretSchema) {
-  const onHosts = Object.fromEntries(hostNames.map((it) => [it, hostSchema(it, secret).optional()]));
+function createTypeSchemas(secret: SecretSchema) {
+  const onHosts = Object.fromEntries(hostNames.map((it) => [it, createHostSchema(it, secret).optional()]));
   return {
-    ...(onHosts as Record<HostName, z.ZodOptional<z.ZodType<WrittenHost>>>),
-    webhook: webhookSchema(secret).optional(),
+    ...(onHosts as Record<HostName, z.ZodOptional<z.ZodType<HostSpec>>>),
+    webhook: createWebhookSchema(secret).optional(),
     history: historySchema.optional(),
   };
 }
@@ -97,14 +104,14 @@ function types(secret: SecretSchema) {
 const typeFields = [...hostNames, "webhook", "history"] as const;
 const typeCountCel = `[${typeFields.map((it) => `has(self.${it})`).join(", ")}].filter(it, it).size()`;
 
-function complainOfTypes(destination: WrittenDestination): Complaint[] {
+function validateSingleType(destination: DestinationSpec): FieldError[] {
   const [one, other] = typeFields.filter((it) => destination[it] !== undefined);
   if (other === undefined) return [];
   return [{ code: "DestinationType", message: `${one} and ${other} are both set. Use a separate destination for each.` }];
 }
 
-/** Every name of `events` (former-events.ts), in CEL's spelling: `__true__` is its name for the field `true`. */
-const eventsNames = ["events", ...formerEventsNames.map((it) => (it === "true" ? "__true__" : it))];
+/** Every name of `events` (legacy-events.ts), in CEL's spelling: `__true__` is its name for the field `true`. */
+const eventsNames = ["events", ...legacyEventsNames.map((it) => (it === "true" ? "__true__" : it))];
 const eventsCel: readonly CelRule[] = [
   ...eventsNames.map((field) => ({
     rule: `${hostNames.map((it) => `!has(self.${it})`).join(" && ")} || !has(self.${field}) || self.${field}.all(it, it in [${hostEvents.map((it) => `'${it}'`).join(", ")}])`,
@@ -118,12 +125,12 @@ const eventsCel: readonly CelRule[] = [
 ];
 
 /** A destination that may override another, and inherit every field except its name. `resolveRules` finds missing fields. */
-const overridingSchema = <Schema extends z.ZodType<WrittenDestination>>(fields: Schema) =>
-  checked(fields, {
-    complain: (destination) => [
-      ...complainOfTypes(destination),
-      ...foreignEvents(destination),
-      ...historyComplaints(destination),
+const createOverridingSchema = <Schema extends z.ZodType<DestinationSpec>>(fields: Schema) =>
+  addValidation(fields, {
+    validate: (destination) => [
+      ...validateSingleType(destination),
+      ...validateHostEvents(destination),
+      ...validateHistoryDestination(destination),
     ],
     cel: [
       {
@@ -140,38 +147,41 @@ const overridingSchema = <Schema extends z.ZodType<WrittenDestination>>(fields: 
   });
 
 /** A destination of a Notification, or of one of its targets. */
-export const destinationSchema = overridingSchema(z.strictObject({ ...common, ...types(secretSchema) }));
+export const destinationSchema = createOverridingSchema(z.strictObject({ ...common, ...createTypeSchemas(secretSchema) }));
 
 /** A destination of a target of a ClusterNotification. */
-export const clusterTargetDestinationSchema = overridingSchema(
-  z.strictObject({ ...common, ...platformFields, ...types(clusterSecretSchema) }),
+export const clusterTargetDestinationSchema = createOverridingSchema(
+  z.strictObject({ ...common, ...platformFields, ...createTypeSchemas(clusterSecretSchema) }),
 );
 
 const presetsWithUrl = presetNames.filter((it) => presets[it].webhook.url !== undefined);
 const presetHasUrlCel = `has(self.webhook.preset) && self.webhook.preset in ['${presetsWithUrl.join("', '")}']`;
 
 /** A destination of a ClusterNotification: it inherits nothing, so it must be complete. */
-export const clusterDestinationSchema = checked(z.strictObject({ ...common, ...platformFields, ...types(clusterSecretSchema) }), {
-  complain: (destination) => [...complainOfTypes(destination), ...incompletenessOf(destination)],
-  cel: [
-    { rule: `${typeCountCel} == 1`, message: `exactly one of ${typeFields.join(", ")} is required` },
-    {
-      rule: `!has(self.webhook) || has(self.webhook.url) || has(self.webhook.urlSecretRef) || ${presetHasUrlCel}`,
-      message: "a webhook requires a url or urlSecretRef",
-      fieldPath: ".webhook",
-    },
-    {
-      rule: "!has(self.webhook) || !has(self.webhook.format) || self.webhook.format != 'template' || has(self.webhook.body) || has(self.webhook.preset)",
-      message: "format: template requires a body",
-      fieldPath: ".webhook",
-    },
-    {
-      rule: "!has(self.webhook) || has(self.webhook.preset) || has(self.webhook.format) || !has(self.webhook.body) && !has(self.webhook.contentType)",
-      message: "body and contentType are used only with format: template",
-      fieldPath: ".webhook",
-    },
-    ...hostNames.flatMap(accountCel),
-    ...eventsCel,
-    historyCel,
-  ],
-});
+export const clusterDestinationSchema = addValidation(
+  z.strictObject({ ...common, ...platformFields, ...createTypeSchemas(clusterSecretSchema) }),
+  {
+    validate: (destination) => [...validateSingleType(destination), ...validateMergedDestination(destination)],
+    cel: [
+      { rule: `${typeCountCel} == 1`, message: `exactly one of ${typeFields.join(", ")} is required` },
+      {
+        rule: `!has(self.webhook) || has(self.webhook.url) || has(self.webhook.urlSecretRef) || ${presetHasUrlCel}`,
+        message: "a webhook requires a url or urlSecretRef",
+        fieldPath: ".webhook",
+      },
+      {
+        rule: "!has(self.webhook) || !has(self.webhook.format) || self.webhook.format != 'template' || has(self.webhook.body) || has(self.webhook.preset)",
+        message: "format: template requires a body",
+        fieldPath: ".webhook",
+      },
+      {
+        rule: "!has(self.webhook) || has(self.webhook.preset) || has(self.webhook.format) || !has(self.webhook.body) && !has(self.webhook.contentType)",
+        message: "body and contentType are used only with format: template",
+        fieldPath: ".webhook",
+      },
+      ...hostNames.flatMap(buildAccountCel),
+      ...eventsCel,
+      historyCel,
+    ],
+  },
+);

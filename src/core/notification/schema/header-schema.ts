@@ -1,8 +1,8 @@
 import { limits } from "../../limits.ts";
-import { printable } from "../../fields/found.ts";
-import { type Complaint, mapOf, text } from "../../fields/shared-schemas.ts";
+import { quotePrintable } from "../../fields/format-value.ts";
+import { type FieldError, createMapSchema, createTextSchema } from "../../fields/shared-schemas.ts";
 import { isTemplate } from "../../template/is-template.ts";
-import { templateComplaints } from "../../fields/template-complaints.ts";
+import { validateTemplate } from "../../fields/validate-template.ts";
 
 const headersMax = 20;
 const headerNameMax = 100;
@@ -11,7 +11,7 @@ const headerNameMax = 100;
  * Headers that a Notification may not set, in lower case, each with its remedy: HTTP's connection and framing headers (RFC 9110
  * §7.6.1), and headers that Signalman sets itself.
  */
-const reserved: Readonly<Record<string, string>> = {
+const reservedHeaders: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     [
       "connection",
@@ -33,7 +33,7 @@ const reserved: Readonly<Record<string, string>> = {
   "content-type": "Use contentType.",
 };
 /** Headers that would put a secret into a Notification. */
-const secret: Readonly<Record<string, string>> = {
+const secretHeaders: Readonly<Record<string, string>> = {
   authorization: "Use auth: do not put secrets in a Notification.",
   cookie: "Use auth.header: do not put secrets in a Notification.",
 };
@@ -50,49 +50,49 @@ const nameOptions = {
   allowed: "a valid header name. Use letters, digits and -",
 } as const;
 
-const value = text({
+const value = createTextSchema({
   min: 0,
   max: limits.headerValueMax,
   pattern: "^([!-~]([ -~]*[!-~])?)?$",
   code: "InvalidHeaderValue",
   allowed: "a valid header value. Use printable ASCII on one line, without leading or trailing spaces",
   isSecret: true,
-  complain: (value) => (isTemplate(value) ? (templateComplaints(value, { contentType: "text/plain" })[0] ?? null) : null),
+  validate: (value) => (isTemplate(value) ? (validateTemplate(value, { contentType: "text/plain" })[0] ?? null) : null),
 });
 
 /** null if a header of this name may be set. */
-function complainOfName(name: string, refused: Readonly<Record<string, string>>): Complaint | null {
+function validateHeaderName(name: string, forbidden: Readonly<Record<string, string>>): FieldError | null {
   const lower = name.toLowerCase();
   const isOurs = reservedPrefixes.some((prefix) => lower.startsWith(prefix));
-  const remedy = isOurs ? "Signalman sets it. Remove it." : Object.hasOwn(refused, lower) ? refused[lower] : undefined;
+  const remedy = isOurs ? "Signalman sets it. Remove it." : Object.hasOwn(forbidden, lower) ? forbidden[lower] : undefined;
   if (remedy === undefined) return null;
-  return { code: "ReservedHeader", message: `The header ${printable(name)} cannot be set here. ${remedy}` };
+  return { code: "ReservedHeader", message: `The header ${quotePrintable(name)} cannot be set here. ${remedy}` };
 }
 
-function complain(headers: Record<string, string>): readonly Complaint[] {
+function validateHeaders(headers: Record<string, string>): readonly FieldError[] {
   const seen = new Set<string>();
-  return Object.keys(headers).flatMap((name): Complaint[] => {
+  return Object.keys(headers).flatMap((name): FieldError[] => {
     const lower = name.toLowerCase();
     const isDuplicate = seen.has(lower);
     seen.add(lower);
     if (isDuplicate) {
-      return [{ code: "DuplicateHeader", path: [name], message: `${printable(name)} appears twice. Remove the duplicate.` }];
+      return [{ code: "DuplicateHeader", path: [name], message: `${quotePrintable(name)} appears twice. Remove the duplicate.` }];
     }
-    const complaint = complainOfName(name, { ...reserved, ...secret });
-    return complaint === null ? [] : [{ ...complaint, path: [name] }];
+    const error = validateHeaderName(name, { ...reservedHeaders, ...secretHeaders });
+    return error === null ? [] : [{ ...error, path: [name] }];
   });
 }
 
-const celNames = (names: Readonly<Record<string, string>>) =>
+const buildCelPattern = (names: Readonly<Record<string, string>>) =>
   `(?i)^(${reservedPrefixes.join("|")}|(${Object.keys(names).join("|")})$)`;
 
 /** The name of a header whose value is a secret: `Authorization` is allowed here. */
-export const headerNameSchema = text({
+export const headerNameSchema = createTextSchema({
   ...nameOptions,
-  complain: (value) => complainOfName(value, reserved),
+  validate: (value) => validateHeaderName(value, reservedHeaders),
   cel: [
     {
-      rule: `!self.matches('${celNames(reserved)}')`,
+      rule: `!self.matches('${buildCelPattern(reservedHeaders)}')`,
       message: "this header is set by Signalman or its HTTP client",
     },
   ],
@@ -104,11 +104,13 @@ const cel = [
     message: "a header name may contain only letters, digits and -",
   },
   {
-    rule: `self.all(name, !name.matches('${celNames({ ...reserved, ...secret })}'))`,
+    rule: `self.all(name, !name.matches('${buildCelPattern({ ...reservedHeaders, ...secretHeaders })}'))`,
     message: "this header is set by Signalman or its HTTP client; use contentType and auth",
   },
 ];
 
-export const headersSchema = mapOf(text(nameOptions), value, { max: headersMax, complain, cel }).describe(
-  "Additional request headers. Values can be templates. For secrets, use auth.",
-);
+export const headersSchema = createMapSchema(createTextSchema(nameOptions), value, {
+  max: headersMax,
+  validate: validateHeaders,
+  cel,
+}).describe("Additional request headers. Values can be templates. For secrets, use auth.");

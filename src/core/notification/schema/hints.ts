@@ -1,4 +1,4 @@
-import { printable } from "../../fields/found.ts";
+import { quotePrintable } from "../../fields/format-value.ts";
 
 export const plainTextHint = "For plain text, set contentType: text/plain.";
 
@@ -8,8 +8,8 @@ export function looksLikeText(body: string): boolean {
 }
 
 /** Shows the target for a stage. `stage` is what the user wrote in place of its name, and may be anything. */
-export function stageHint(stage: unknown): string {
-  const name = printable(typeof stage === "string" ? stage : "production");
+export function formatStageHint(stage: unknown): string {
+  const name = quotePrintable(typeof stage === "string" ? stage : "production");
   return (
     `A stage is not selected by its name. If its clusters have an env label, set targets: [{ name: ${name}, match: { clusterSelector: { matchLabels: { env: ${name} } } } }]. ` +
     `To filter a single destination instead, set when: stage == ${name}.`

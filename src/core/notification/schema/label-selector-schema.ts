@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { limits } from "../../limits.ts";
-import { checked, mapOf, text } from "../../fields/shared-schemas.ts";
+import { addValidation, createMapSchema, createTextSchema } from "../../fields/shared-schemas.ts";
 
 /** The limits for the entries of `matchLabels` and of `matchExpressions`, and for the values of one expression. */
 const labelTermsMax = 20;
@@ -10,13 +10,13 @@ const labelKeyMax = 317;
 
 const labelKeyPattern = "^([a-z0-9][-a-z0-9.]{0,252}/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$";
 
-const labelKey = text({
+const labelKey = createTextSchema({
   max: labelKeyMax,
   pattern: labelKeyPattern,
   code: "InvalidName",
   allowed: 'a valid label key. Use letters, digits, "-", "_" and ".", at most 63 characters, after an optional "prefix/"',
 });
-const labelValue = text({
+const labelValue = createTextSchema({
   min: 0,
   max: limits.labelValueMax,
   pattern: "^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$",
@@ -26,7 +26,7 @@ const labelValue = text({
 
 const operators = ["In", "NotIn", "Exists", "DoesNotExist"] as const;
 
-const labelExpression = checked(
+const labelExpression = addValidation(
   z.strictObject({
     key: labelKey.describe("Label key."),
     operator: z
@@ -37,7 +37,7 @@ const labelExpression = checked(
     values: z.array(labelValue).max(labelValuesMax).optional().describe("Values for In and NotIn."),
   }),
   {
-    complain: ({ operator, values = [] }) => {
+    validate: ({ operator, values = [] }) => {
       const needsValues = operator === "In" || operator === "NotIn";
       if (needsValues === values.length > 0) return [];
       const message = needsValues
@@ -55,11 +55,11 @@ const labelExpression = checked(
   },
 );
 
-/** A standard Kubernetes label selector. `whose` names the selected objects, in the plural. */
-export const labelSelectorSchema = (whose: string) =>
+/** A standard Kubernetes label selector. `objects` names the selected objects, in the plural. */
+export const createSelectorSchema = (objects: string) =>
   z
     .strictObject({
-      matchLabels: mapOf(labelKey, labelValue, {
+      matchLabels: createMapSchema(labelKey, labelValue, {
         max: labelTermsMax,
         cel: [
           {
@@ -67,8 +67,8 @@ export const labelSelectorSchema = (whose: string) =>
             message: "a label key may contain only letters, digits, -, _ and ., after an optional prefix/",
           },
         ],
-      }).describe(`Labels that ${whose} must have, with these values.`),
+      }).describe(`Labels that ${objects} must have, with these values.`),
       matchExpressions: z.array(labelExpression).max(labelTermsMax).describe("Label selector requirements. All must match."),
     })
     .partial()
-    .describe(`Kubernetes label selector for ${whose}.`);
+    .describe(`Kubernetes label selector for ${objects}.`);

@@ -1,16 +1,21 @@
 import { z } from "zod";
-import { found } from "../../fields/found.ts";
-import { checked } from "../../fields/shared-schemas.ts";
+import { formatFoundValue } from "../../fields/format-value.ts";
+import { addValidation } from "../../fields/shared-schemas.ts";
 
 const percentage = "^[0-9]{1,2}%$";
 const allowed = 'a non-negative integer or a percentage from "0%" to "99%"';
 
-/** A number or a percentage, as Fleet's `maxUnavailable` is. A union has no form in a CRD, so `complain` checks the type too. */
-export const maxOfflineSchema = checked(z.unknown() as z.ZodType<number | string>, {
-  complain: (value) => {
+/** A number or a percentage, as Fleet's `maxUnavailable` is. A union has no form in a CRD, so `validate` checks the type too. */
+export const maxOfflineSchema = addValidation(z.unknown() as z.ZodType<number | string>, {
+  validate: (value) => {
     const isValid = typeof value === "string" ? new RegExp(percentage).test(value) : Number.isSafeInteger(value) && value >= 0;
     return isValid
       ? []
-      : [{ code: "UnknownValue", message: `${found(value)} is not ${allowed}. Use a value such as 3 (without quotes) or 10%.` }];
+      : [
+          {
+            code: "UnknownValue",
+            message: `${formatFoundValue(value)} is not ${allowed}. Use a value such as 3 (without quotes) or 10%.`,
+          },
+        ];
   },
 }).meta({ "x-kubernetes-int-or-string": true, pattern: percentage, minimum: 0 });

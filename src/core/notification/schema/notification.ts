@@ -15,10 +15,10 @@ export interface InvalidNotification extends NotificationIdentity {
   /** The Notification without its destinations, if its targets can still be read (`readStages`). */
   readonly stages?: Notification | undefined;
   /** What it overrides, and for which GitRepos, as far as that can be read (`readSelection`). */
-  readonly selection?: Selection | undefined;
+  readonly selection?: NotificationSelection | undefined;
 }
 
-export type Selection = Pick<NotificationSpec, "overrides" | "gitRepos" | "helmOps">;
+export type NotificationSelection = Pick<NotificationSpec, "overrides" | "gitRepos" | "helmOps">;
 
 /** A problem, and the Notification that has it. */
 export interface NotificationProblem {

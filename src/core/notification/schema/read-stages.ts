@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Notification, Selection } from "./notification.ts";
+import type { Notification, NotificationSelection } from "./notification.ts";
 import { clusterNotificationSpecSchema, notificationSpecSchema } from "./schema.ts";
 import { targetsSchema } from "./target-schema.ts";
 import type { NotificationIdentity } from "../rule.ts";
@@ -8,30 +8,30 @@ import type { NotificationIdentity } from "../rule.ts";
 // stages, so the fields that describe the stages are parsed separately.
 
 /** A setting that is invalid counts as absent. */
-function lenient<Schema extends z.ZodOptional>(schema: Schema) {
+function makeLenient<Schema extends z.ZodOptional>(schema: Schema) {
   return schema.catch(undefined as z.output<Schema>);
 }
 
 const { timing, modified, maxOffline, targetsFrom, overrides } = notificationSpecSchema.shape;
 const { name, match } = targetsSchema.element.shape;
-const standards = { timing: lenient(timing), modified: lenient(modified), maxOffline: lenient(maxOffline) };
-const targets = z.array(z.object({ name, match, ...standards })).optional();
+const evaluationFields = { timing: makeLenient(timing), modified: makeLenient(modified), maxOffline: makeLenient(maxOffline) };
+const targets = z.array(z.object({ name, match, ...evaluationFields })).optional();
 
-function schemasOf({ shape }: typeof notificationSpecSchema | typeof clusterNotificationSpecSchema) {
+function createSchemas({ shape }: typeof notificationSpecSchema | typeof clusterNotificationSpecSchema) {
   const selection = {
-    gitRepos: lenient(shape.gitRepos),
-    helmOps: lenient(shape.helmOps),
-    ...("overrides" in shape && { overrides: lenient(overrides) }),
+    gitRepos: makeLenient(shape.gitRepos),
+    helmOps: makeLenient(shape.helmOps),
+    ...("overrides" in shape && { overrides: makeLenient(overrides) }),
   };
   return {
     selection: z.object({ spec: z.object(selection) }),
-    stages: z.object({ spec: z.object({ ...selection, ...standards, targetsFrom, targets }) }),
+    stages: z.object({ spec: z.object({ ...selection, ...evaluationFields, targetsFrom, targets }) }),
   };
 }
 
 const schemas = {
-  Notification: schemasOf(notificationSpecSchema),
-  ClusterNotification: schemasOf(clusterNotificationSpecSchema),
+  Notification: createSchemas(notificationSpecSchema),
+  ClusterNotification: createSchemas(clusterNotificationSpecSchema),
 };
 
 /** The raw object as a Notification without destinations; undefined if the name or the match of a target is invalid. */
@@ -41,6 +41,6 @@ export function readStages(raw: unknown, identity: NotificationIdentity): Notifi
 }
 
 /** What the raw object overrides and selects. A field that is invalid counts as absent. */
-export function readSelection(raw: unknown, { kind }: NotificationIdentity): Selection {
-  return (schemas[kind].selection.safeParse(raw).data?.spec ?? {}) as Selection;
+export function readSelection(raw: unknown, { kind }: NotificationIdentity): NotificationSelection {
+  return (schemas[kind].selection.safeParse(raw).data?.spec ?? {}) as NotificationSelection;
 }

@@ -1,16 +1,16 @@
 import { z } from "zod";
 import { apiVersion, clusterNotificationSpecSchema, notificationSpecSchema } from "./schema.ts";
-import { checked, namespaceName, objectName } from "../../fields/shared-schemas.ts";
+import { addValidation, namespaceNameSchema, createObjectNameSchema } from "../../fields/shared-schemas.ts";
 
 const metadata = z.looseObject({
-  name: objectName(),
-  namespace: namespaceName.optional(),
+  name: createObjectNameSchema(),
+  namespace: namespaceNameSchema.optional(),
   generation: z.number().optional(),
   creationTimestamp: z.string().nullish(),
 });
 
-const clusterMetadata = checked(metadata, {
-  complain: ({ namespace }) =>
+const clusterMetadata = addValidation(metadata, {
+  validate: ({ namespace }) =>
     namespace === undefined
       ? []
       : [{ code: "UnusedField", path: ["namespace"], message: "A ClusterNotification has no namespace. Remove it." }],

@@ -1,17 +1,23 @@
 import { z } from "zod";
 import { limits } from "../../limits.ts";
 import { clusterTargetDestinationSchema, destinationSchema } from "./destination-schema.ts";
-import { labelSelectorSchema } from "./label-selector-schema.ts";
-import { checked, type Complaint, dnsLabel, objectName, text } from "../../fields/shared-schemas.ts";
+import { createSelectorSchema } from "./label-selector-schema.ts";
+import {
+  addValidation,
+  type FieldError,
+  createDnsLabelSchema,
+  createObjectNameSchema,
+  createTextSchema,
+} from "../../fields/shared-schemas.ts";
 import { maxOfflineSchema } from "./max-offline-schema.ts";
 import { timingSchema } from "./timing-schema.ts";
-import { namedList } from "./named-list.ts";
+import { createNamedListSchema } from "./named-list.ts";
 
 /** The limit for the targets of one Notification. Each target adds a stream and a status context to every GitRepo. */
 const targetsMax = 20;
 
 /** Rancher's display names are free text. */
-const clusterName = text({
+const clusterName = createTextSchema({
   max: limits.labelValueMax,
   pattern: "^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$",
   code: "InvalidName",
@@ -20,19 +26,19 @@ const clusterName = text({
 
 const choices = ["clusterName", "clusterGroup", "clusterSelector"] as const;
 
-const match = checked(
+const match = addValidation(
   z
     .strictObject({
       clusterName: clusterName.describe("The Cluster's metadata.name, or its display name in Rancher."),
-      clusterGroup: objectName("a valid ClusterGroup name").describe(
+      clusterGroup: createObjectNameSchema("a valid ClusterGroup name").describe(
         "Name of a ClusterGroup that contains the Cluster, in the Cluster's namespace.",
       ),
-      clusterSelector: labelSelectorSchema("the Clusters"),
+      clusterSelector: createSelectorSchema("the Clusters"),
     })
     .partial(),
   {
-    complain: (written): Complaint[] => {
-      if (choices.some((it) => written[it] !== undefined)) return [];
+    validate: (spec): FieldError[] => {
+      if (choices.some((it) => spec[it] !== undefined)) return [];
       const message = `match is empty. Add ${choices.slice(0, -1).join(", ")} or ${choices.at(-1)}.`;
       return [{ code: "MissingField", message }];
     },
@@ -48,7 +54,7 @@ const match = checked(
 );
 
 const common = {
-  name: dnsLabel("a valid name", limits.destinationNameMax).describe(
+  name: createDnsLabelSchema("a valid name", limits.destinationNameMax).describe(
     "Target name, unique in the Notification. Appended to default status contexts. Streams are stored under this name.",
   ),
   suspend: z.boolean().optional().describe("Mutes the target. Default: false."),
@@ -66,17 +72,19 @@ const listDescription =
 const target = z.strictObject({
   ...common,
   match: match.optional(),
-  destinations: namedList("Destination", destinationSchema, limits.destinationsMax).describe(destinationsDescription).optional(),
+  destinations: createNamedListSchema("Destination", destinationSchema, limits.destinationsMax)
+    .describe(destinationsDescription)
+    .optional(),
 });
 const clusterTarget = z.strictObject({
   ...common,
   match,
-  destinations: namedList("Destination", clusterTargetDestinationSchema, limits.destinationsMax)
+  destinations: createNamedListSchema("Destination", clusterTargetDestinationSchema, limits.destinationsMax)
     .describe(destinationsDescription)
     .optional(),
 });
 
 /** `spec.targets` of a Notification. A target that only overrides a target of the ClusterNotification needs no `match`. */
-export const targetsSchema = namedList("Target", target, targetsMax).describe(listDescription);
+export const targetsSchema = createNamedListSchema("Target", target, targetsMax).describe(listDescription);
 
-export const clusterTargetsSchema = namedList("Target", clusterTarget, targetsMax).describe(listDescription);
+export const clusterTargetsSchema = createNamedListSchema("Target", clusterTarget, targetsMax).describe(listDescription);

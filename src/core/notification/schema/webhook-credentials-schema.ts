@@ -1,11 +1,11 @@
 import { z } from "zod";
 import { headerNameSchema } from "./header-schema.ts";
-import { checked, complainOfChoice, type Complaint, text } from "../../fields/shared-schemas.ts";
-import { type SecretSchema, secretWithoutKey } from "../../fields/secret-schema.ts";
+import { addValidation, validateExactlyOne, type FieldError, createTextSchema } from "../../fields/shared-schemas.ts";
+import { type SecretSchema, omitSecretKey } from "../../fields/secret-schema.ts";
 
 const authKinds = ["bearer", "basic", "header", "body"] as const;
 
-const fieldName = text({
+const fieldName = createTextSchema({
   max: 64,
   pattern: "^[-_a-zA-Z0-9]+$",
   code: "InvalidName",
@@ -13,7 +13,7 @@ const fieldName = text({
 });
 
 /** The credentials that are sent to the receiver. */
-export function authSchema(secret: SecretSchema) {
+export function createWebhookAuthSchema(secret: SecretSchema) {
   const bearer = z
     .strictObject({ secretRef: secret.describe("The token.") })
     .describe("Bearer authentication with a token from a Secret.");
@@ -37,8 +37,8 @@ export function authSchema(secret: SecretSchema) {
       secretRef: secret.describe("The field value."),
     })
     .describe("A top-level field added to a JSON or form body, with its value from a Secret.");
-  return checked(z.strictObject({ bearer, basic, header, body }).partial(), {
-    complain: (auth) => complainOfChoice(auth, { code: "InvalidAuth", owner: "auth", choices: authKinds }),
+  return addValidation(z.strictObject({ bearer, basic, header, body }).partial(), {
+    validate: (auth) => validateExactlyOne(auth, { code: "InvalidAuth", owner: "auth", choices: authKinds }),
     cel: [
       {
         rule: `[${authKinds.map((it) => `has(self.${it})`).join(", ")}].filter(it, it).size() == 1`,
@@ -48,7 +48,7 @@ export function authSchema(secret: SecretSchema) {
   }).describe("Request authentication. Set exactly one of bearer, basic, header or body.");
 }
 
-export function signingSchema(secret: SecretSchema) {
+export function createSigningSchema(secret: SecretSchema) {
   return z
     .strictObject({
       secretRef: secret.describe("Signing secret: whsec_ followed by 24 to 64 random bytes in base64."),
@@ -57,15 +57,15 @@ export function signingSchema(secret: SecretSchema) {
     .describe("Signs requests according to Standard Webhooks 1.0, in the webhook-signature header.");
 }
 
-export function tlsSchema(secret: SecretSchema) {
+export function createTlsSchema(secret: SecretSchema) {
   const fields = {
     caSecretRef: secret.describe("CA certificates (PEM) to trust instead of the system certificates."),
-    clientCertSecretRef: secretWithoutKey(secret).describe(
+    clientCertSecretRef: omitSecretKey(secret).describe(
       "A kubernetes.io/tls Secret with the client certificate (tls.crt) and key (tls.key).",
     ),
   };
-  return checked(z.strictObject(fields).partial(), {
-    complain: (tls) => (Object.keys(tls).length > 0 ? [] : [emptyTls]),
+  return addValidation(z.strictObject(fields).partial(), {
+    validate: (tls) => (Object.keys(tls).length > 0 ? [] : [emptyTls]),
     cel: [
       {
         rule: "has(self.caSecretRef) || has(self.clientCertSecretRef)",
@@ -75,7 +75,7 @@ export function tlsSchema(secret: SecretSchema) {
   }).describe("TLS settings for the receiver.");
 }
 
-const emptyTls: Complaint = {
+const emptyTls: FieldError = {
   code: "MissingField",
   message: "tls has neither caSecretRef nor clientCertSecretRef. Add one of them, or remove tls.",
 };

@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { followUpScopes, hasBody, type WebhookMethod, webhookMethods } from "../../destination/kinds/webhook-config.ts";
-import { type CelRule, checked, type Complaint, mapOf, text } from "../../fields/shared-schemas.ts";
+import { followUpScopes, methodHasBody, type WebhookMethod, webhookMethods } from "../../destination/kinds/webhook-config.ts";
+import { type CelRule, addValidation, type FieldError, createMapSchema, createTextSchema } from "../../fields/shared-schemas.ts";
 import { webhookPathSchema } from "../../fields/url-schema.ts";
 import { limits } from "../../limits.ts";
-import { answerRoot, responseRoot } from "../conditions/check-condition.ts";
-import { conditionComplaint } from "../conditions/condition-complaint.ts";
-import { wantedResults } from "../conditions/wanted-results.ts";
+import { answerVariables, responseVariables } from "../conditions/check-condition.ts";
+import { validateCondition } from "../conditions/validate-condition.ts";
+import { expectedResults } from "../conditions/expected-results.ts";
 
 /** The limit for the values in `remember`, which are stored with every stream. Slack needs two. */
 const valuesMax = 5;
@@ -14,22 +14,27 @@ const requestsMax = 3;
 const nameMax = 32;
 const namePattern = "^[a-z][a-zA-Z0-9]*$";
 
-const expression = (allowed: string, complain: (value: string) => Complaint | null) =>
-  text({ max: limits.conditionMax, code: "MissingField", allowed: `a valid expression. Specify ${allowed}`, complain });
+const createExpressionSchema = (allowed: string, validate: (value: string) => FieldError | null) =>
+  createTextSchema({
+    max: limits.conditionMax,
+    code: "MissingField",
+    allowed: `a valid expression. Specify ${allowed}`,
+    validate,
+  });
 
-export const rememberSchema = mapOf(
-  text({
+export const rememberSchema = createMapSchema(
+  createTextSchema({
     max: nameMax,
     pattern: namePattern,
     code: "InvalidName",
     allowed: "a valid name. Use letters and digits, and start with a lowercase letter",
   }),
-  expression("where the value is in the response, such as answer.id", (value) =>
-    conditionComplaint(value, answerRoot, wantedResults.value),
+  createExpressionSchema("where the value is in the response, such as answer.id", (value) =>
+    validateCondition(value, answerVariables, expectedResults.value),
   ),
   {
     max: valuesMax,
-    complain: (values) => {
+    validate: (values) => {
       return Object.keys(values).length > 0
         ? []
         : [{ code: "TooFew", message: "At least one value is required. Add one, for example id: answer.id." }];
@@ -45,43 +50,43 @@ export const rememberSchema = mapOf(
   "Named values to save from the response to the first request. Each is a CEL expression on `answer` that returns a string or integer. Available in followUp as remembered.NAME.",
 );
 
-export function complainOfUnsentBody({
+export function validateBodyMethod({
   method,
   body,
 }: {
   method?: WebhookMethod | undefined;
   body?: string | undefined;
-}): readonly Complaint[] {
-  if (body === undefined || method === undefined || hasBody(method)) return [];
+}): readonly FieldError[] {
+  if (body === undefined || method === undefined || methodHasBody(method)) return [];
   return [
     { code: "UnusedField", path: ["body"], message: `${method} requests have no body. Remove the body, or set method: POST.` },
   ];
 }
 
-export const unsentBodyCel: CelRule = {
+export const bodyMethodCel: CelRule = {
   rule: "!has(self.body) || !has(self.method) || !(self.method in ['GET', 'HEAD'])",
   message: "GET and HEAD requests have no body",
   fieldPath: ".body",
 };
 
-const request = checked(
+const request = addValidation(
   z
     .strictObject({
-      when: expression("when to send this request, such as rollout.failure != null", conditionComplaint).describe(
+      when: createExpressionSchema("when to send this request, such as rollout.failure != null", validateCondition).describe(
         "CEL expression evaluated against the event data. If set, the request is sent only when it is true.",
       ),
       method: z.enum(webhookMethods).describe("HTTP method. Default: the webhook's method."),
       path: webhookPathSchema.describe(
         "Path template. With a leading /, it replaces the path and query of the webhook URL; otherwise it is appended to the path. Default: the webhook URL.",
       ),
-      body: text({
+      body: createTextSchema({
         max: limits.templateSourceMax,
         code: "MissingField",
         allowed: "a valid template. Specify the body to send",
       }).describe("Body template, in the webhook's contentType. Default: the webhook's body, rendered for this message."),
     })
     .partial(),
-  { complain: complainOfUnsentBody, cel: [unsentBodyCel] },
+  { validate: validateBodyMethod, cel: [bodyMethodCel] },
 );
 
 export const followUpSchema = z
@@ -92,8 +97,8 @@ export const followUpSchema = z
       .describe(
         "With commit, later messages about the same commit are sent as follow-ups. With failure, only a failure sends the first request, and later messages are sent as follow-ups until the failure is resolved. Default: commit.",
       ),
-    lostWhen: expression("how the receiver reports a deleted message, such as status == 404", (value) =>
-      conditionComplaint(value, responseRoot),
+    lostWhen: createExpressionSchema("how the receiver reports a deleted message, such as status == 404", (value) =>
+      validateCondition(value, responseVariables),
     )
       .optional()
       .describe(
@@ -108,8 +113,8 @@ export const followUpSchema = z
   .describe("Requests for later messages, for example to edit or reply to the first message. Requires remember.");
 
 /** Refuses `remember` with GET or HEAD. A Notification's author could otherwise read from servers that only Signalman reaches. */
-export function complainOfMethod(method: WebhookMethod): readonly Complaint[] {
-  if (hasBody(method)) return [];
+export function validateRememberMethod(method: WebhookMethod): readonly FieldError[] {
+  if (methodHasBody(method)) return [];
   const message = `${method} requests cannot have follow-ups. Set method: POST, or remove remember and followUp.`;
   return [{ code: "UnusedField", path: ["remember"], message }];
 }

@@ -1,48 +1,48 @@
 import { z } from "zod";
 import { limits } from "../../limits.ts";
-import { answerRoot } from "../conditions/check-condition.ts";
-import { conditionComplaint } from "../conditions/condition-complaint.ts";
-import { printable } from "../../fields/found.ts";
+import { answerVariables } from "../conditions/check-condition.ts";
+import { validateCondition } from "../conditions/validate-condition.ts";
+import { quotePrintable } from "../../fields/format-value.ts";
 import { presetNames } from "../presets/presets.ts";
 import { headersSchema } from "./header-schema.ts";
 import { looksLikeText, plainTextHint } from "./hints.ts";
-import { type CelRule, checked, type Complaint, text } from "../../fields/shared-schemas.ts";
+import { type CelRule, addValidation, type FieldError, createTextSchema } from "../../fields/shared-schemas.ts";
 import { type SecretSchema, secretSchema } from "../../fields/secret-schema.ts";
-import { templateComplaints } from "../../fields/template-complaints.ts";
-import { hasBody, webhookContentTypes, webhookFormats, webhookMethods } from "../../destination/kinds/webhook-config.ts";
-import { authSchema, signingSchema, tlsSchema } from "./webhook-credentials-schema.ts";
+import { validateTemplate } from "../../fields/validate-template.ts";
+import { methodHasBody, webhookContentTypes, webhookFormats, webhookMethods } from "../../destination/kinds/webhook-config.ts";
+import { createWebhookAuthSchema, createSigningSchema, createTlsSchema } from "./webhook-credentials-schema.ts";
 import {
-  complainOfMethod,
-  complainOfUnsentBody,
+  validateRememberMethod,
+  validateBodyMethod,
   followUpCel,
   followUpSchema,
   rememberSchema,
-  unsentBodyCel,
+  bodyMethodCel,
 } from "./webhook-follow-up-schema.ts";
 import { mentionGroupSchema, mentionsSchema } from "./webhook-mentions-schema.ts";
 import type { ContentType } from "../../template/escaping.ts";
-import { followUpShape, statusShape } from "../../template/shape.ts";
+import { buildFollowUpShape, statusShape } from "../../template/shape.ts";
 import { webhookUrlSchema } from "../../fields/url-schema.ts";
-import { durationText } from "../../fields/duration-schema.ts";
+import { createDurationSchema } from "../../fields/duration-schema.ts";
 import { querySchema } from "./query-schema.ts";
 
 /** The timeout of one webhook attempt: a shorter one is useless, and a longer one would outlive the Lease. */
 export const webhookTimeoutMinMs = 1_000;
 export const webhookTimeoutMaxMs = 30_000;
 
-const perCommitNeeds = "perCommit requires format: template and cannot be used with followUp";
+const perCommitRequirement = "perCommit requires format: template and cannot be used with followUp";
 
-const body = text({
+const body = createTextSchema({
   max: limits.templateSourceMax,
   code: "MissingField",
   allowed: "a valid template. Specify the body to send",
 }).describe("Request body for format: template. A Handlebars template rendered with the event data.");
 
-const channel = text({
+const channel = createTextSchema({
   max: limits.headerValueMax,
   code: "MissingField",
   allowed: 'a valid channel. Specify its name or ID in quotes, such as "#deploys"',
-  complain: (value) => templateComplaints(value, { contentType: "text/plain" })[0] ?? null,
+  validate: (value) => validateTemplate(value, { contentType: "text/plain" })[0] ?? null,
 }).describe("Channel that the preset's bot posts to. Can be a template. Available in other templates as `channel`.");
 
 /** The header that is sent for text/plain is accepted too. It is parsed as text/plain, so that both make the same rule. */
@@ -50,7 +50,7 @@ const contentType = z
   .enum([...webhookContentTypes, "text/plain; charset=utf-8"])
   .overwrite((it) => (it === "text/plain; charset=utf-8" ? "text/plain" : it)) as z.ZodType<(typeof webhookContentTypes)[number]>;
 
-const fields = (secret: SecretSchema) => ({
+const createFields = (secret: SecretSchema) => ({
   preset: z
     .enum(presetNames)
     .describe(
@@ -73,14 +73,14 @@ const fields = (secret: SecretSchema) => ({
     "Content type for format: template. Inserted values are escaped accordingly, and JSON is validated before sending. text/plain is always sent with charset=utf-8. Default: application/json.",
   ),
   body,
-  auth: authSchema(secret),
-  signing: signingSchema(secret),
-  tls: tlsSchema(secret),
-  deliveredWhen: text({
+  auth: createWebhookAuthSchema(secret),
+  signing: createSigningSchema(secret),
+  tls: createTlsSchema(secret),
+  deliveredWhen: createTextSchema({
     max: limits.conditionMax,
     code: "MissingField",
     allowed: "a valid expression. Specify a condition on the response, such as answer.ok",
-    complain: (value) => conditionComplaint(value, answerRoot),
+    validate: (value) => validateCondition(value, answerVariables),
   }).describe(
     "CEL expression evaluated against `answer`, the response body (parsed as JSON if possible). If set, delivery succeeds only when the status is 2xx and the expression is true.",
   ),
@@ -93,82 +93,86 @@ const fields = (secret: SecretSchema) => ({
     .describe(
       "Sends one request per commit whose status changes, including replaced and rolled-back commits. Templates receive that commit as `commit`; body can also use status.state and status.description. Default: false.",
     ),
-  timeout: durationText({ minMs: webhookTimeoutMinMs, maxMs: webhookTimeoutMaxMs }).describe("Request timeout. Default: 10s."),
+  timeout: createDurationSchema({ minMs: webhookTimeoutMinMs, maxMs: webhookTimeoutMaxMs }).describe(
+    "Request timeout. Default: 10s.",
+  ),
 });
 
-const partialSchema = (secret: SecretSchema) => z.strictObject(fields(secret)).partial();
+const createPartialSchema = (secret: SecretSchema) => z.strictObject(createFields(secret)).partial();
 
 /** `spec.destinations[].webhook` as written. Absent fields come from the level above or are defaults. */
-export type WrittenWebhook = z.output<ReturnType<typeof partialSchema>>;
+export type WebhookSpec = z.output<ReturnType<typeof createPartialSchema>>;
 
-export const webhookFieldNames = Object.keys(fields(secretSchema));
+export const webhookFieldNames = Object.keys(createFields(secretSchema));
 
 /**
  * Finds fields of one webhook that contradict each other. Fields that may be inherited are checked after the levels are merged.
  */
-function complainOfCombination(webhook: WrittenWebhook): readonly Complaint[] {
+function validateCombination(webhook: WebhookSpec): readonly FieldError[] {
   return [
-    ...complainOfAddress(webhook),
-    ...complainOfHeader(webhook),
-    ...complainOfBodyAuth(webhook),
-    ...complainOfFormat(webhook),
-    ...complainOfFollowUp(webhook),
-    ...complainOfPerCommit(webhook),
+    ...validateAddress(webhook),
+    ...validateAuthHeader(webhook),
+    ...validateBodyAuth(webhook),
+    ...validateFormat(webhook),
+    ...validateFollowUp(webhook),
+    ...validatePerCommit(webhook),
   ];
 }
 
-function complainOfPerCommit({ perCommit, followUp, format = "template" }: WrittenWebhook): readonly Complaint[] {
+function validatePerCommit({ perCommit, followUp, format = "template" }: WebhookSpec): readonly FieldError[] {
   if (perCommit !== true || (followUp === undefined && format === "template")) return [];
-  return [{ code: "UnusedField", path: ["perCommit"], message: `${perCommitNeeds}. Change the webhook, or remove perCommit.` }];
+  return [
+    { code: "UnusedField", path: ["perCommit"], message: `${perCommitRequirement}. Change the webhook, or remove perCommit.` },
+  ];
 }
 
-function complainOfAddress({ url, urlSecretRef, tls }: WrittenWebhook): readonly Complaint[] {
-  const complaints: Complaint[] = [];
+function validateAddress({ url, urlSecretRef, tls }: WebhookSpec): readonly FieldError[] {
+  const errors: FieldError[] = [];
   if (url !== undefined && urlSecretRef !== undefined) {
-    complaints.push({
+    errors.push({
       code: "UnusedField",
       path: ["urlSecretRef"],
       message: "url and urlSecretRef are both set. Keep one of them.",
     });
   }
   if (tls !== undefined && url?.startsWith("http://") === true) {
-    complaints.push({
+    errors.push({
       code: "UnusedField",
       path: ["tls"],
       message: "tls cannot be used with an http:// URL. Remove tls, or use https://.",
     });
   }
-  return complaints;
+  return errors;
 }
 
 /** A header that auth sends cannot be set by `headers` too. */
-function complainOfHeader({ headers = {}, auth }: WrittenWebhook): readonly Complaint[] {
+function validateAuthHeader({ headers = {}, auth }: WebhookSpec): readonly FieldError[] {
   const name = auth?.header?.name;
-  const twice = Object.keys(headers).find((it) => it.toLowerCase() === name?.toLowerCase());
-  if (name === undefined || twice === undefined) return [];
+  const duplicate = Object.keys(headers).find((it) => it.toLowerCase() === name?.toLowerCase());
+  if (name === undefined || duplicate === undefined) return [];
   return [
     {
       code: "DuplicateHeader",
-      path: ["headers", twice],
-      message: `auth.header also sets ${printable(name)}. Remove one of them.`,
+      path: ["headers", duplicate],
+      message: `auth.header also sets ${quotePrintable(name)}. Remove one of them.`,
     },
   ];
 }
 
-function complainOfBodyAuth({ auth, method = "POST", contentType }: WrittenWebhook): readonly Complaint[] {
-  if (auth?.body === undefined || (hasBody(method) && contentType !== "text/plain")) return [];
-  const found = hasBody(method) ? "text/plain has no fields" : `${method} requests have no body`;
+function validateBodyAuth({ auth, method = "POST", contentType }: WebhookSpec): readonly FieldError[] {
+  if (auth?.body === undefined || (methodHasBody(method) && contentType !== "text/plain")) return [];
+  const found = methodHasBody(method) ? "text/plain has no fields" : `${method} requests have no body`;
   const message = `${found}. Send a JSON or form body, or use a different auth method.`;
   return [{ code: "UnusedField", path: ["auth", "body"], message }];
 }
 
 /** Checks `body` and `contentType`, which only `format: template` uses. */
-function complainOfFormat(webhook: WrittenWebhook): readonly Complaint[] {
+function validateFormat(webhook: WebhookSpec): readonly FieldError[] {
   const { format } = webhook;
-  const unsent = complainOfUnsentBody(webhook);
+  const unsent = validateBodyMethod(webhook);
   if (unsent.length > 0) return unsent;
-  if (format === undefined || format === "template") return complainOfTemplate(webhook);
-  return (["body", "contentType"] as const).flatMap((field): Complaint[] => {
+  if (format === undefined || format === "template") return validateBodyTemplate(webhook);
+  return (["body", "contentType"] as const).flatMap((field): FieldError[] => {
     if (webhook[field] === undefined) return [];
     const message = `format ${format} does not use ${field}. Remove it, or set format: template.`;
     return [{ code: "UnusedField", path: [field], message }];
@@ -176,7 +180,7 @@ function complainOfFormat(webhook: WrittenWebhook): readonly Complaint[] {
 }
 
 /** Checks the body. An override may inherit its content type from another level, so its body is checked as text by default. */
-function complainOfTemplate({
+function validateBodyTemplate({
   preset,
   url,
   urlSecretRef,
@@ -184,23 +188,23 @@ function complainOfTemplate({
   contentType,
   perCommit,
   body = "",
-}: WrittenWebhook): readonly Complaint[] {
+}: WebhookSpec): readonly FieldError[] {
   if (body === "") return [];
-  const isWhole = preset !== undefined || ((url !== undefined || urlSecretRef !== undefined) && format === "template");
-  const complaints = templateComplaints(body, {
-    contentType: contentType ?? (isWhole ? "application/json" : "text/plain"),
+  const isComplete = preset !== undefined || ((url !== undefined || urlSecretRef !== undefined) && format === "template");
+  const errors = validateTemplate(body, {
+    contentType: contentType ?? (isComplete ? "application/json" : "text/plain"),
     ...(perCommit === true && { shape: statusShape }),
     path: ["body"],
   });
-  const first = complaints.find((it) => it.code === "TemplateJson");
-  if (first === undefined || preset !== undefined || !looksLikeText(body)) return complaints;
+  const first = errors.find((it) => it.code === "TemplateJson");
+  if (first === undefined || preset !== undefined || !looksLikeText(body)) return errors;
   // Each inserted value of a plain text is a JSON error, and all have one remedy.
-  const others = complaints.filter((it) => it.code !== "TemplateJson");
+  const others = errors.filter((it) => it.code !== "TemplateJson");
   return [{ ...first, message: `${first.message.replace(/\.?$/, ".")} ${plainTextHint}` }, ...others];
 }
 
 /** Checks `remember` and `followUp` against each other and against their webhook. They are always written at one level. */
-function complainOfFollowUp(webhook: WrittenWebhook): readonly Complaint[] {
+function validateFollowUp(webhook: WebhookSpec): readonly FieldError[] {
   const { remember, followUp, method = "POST" } = webhook;
   if (followUp === undefined) {
     const message = "Only followUp reads these values. Add followUp, or remove remember.";
@@ -210,22 +214,22 @@ function complainOfFollowUp(webhook: WrittenWebhook): readonly Complaint[] {
     const message = "followUp requires values from the first response. Add remember, for example remember: { id: answer.id }.";
     return [{ code: "MissingField", path: ["remember"], message }];
   }
-  return [...complainOfMethod(method), ...complainOfRequests(webhook)];
+  return [...validateRememberMethod(method), ...validateRequests(webhook)];
 }
 
 /** Checks the follow-ups' templates. An override may inherit its content type, so its bodies are checked as text by default. */
-function complainOfRequests({ url, urlSecretRef, contentType, remember = {}, followUp }: WrittenWebhook): readonly Complaint[] {
-  const shape = followUpShape(Object.keys(remember));
+function validateRequests({ url, urlSecretRef, contentType, remember = {}, followUp }: WebhookSpec): readonly FieldError[] {
+  const shape = buildFollowUpShape(Object.keys(remember));
   const bodyType = contentType ?? (url === undefined && urlSecretRef === undefined ? "text/plain" : "application/json");
   return (followUp?.requests ?? []).flatMap(({ path = "", body = "" }, index) => {
     const check = (field: string, source: string, type: ContentType) =>
-      source === "" ? [] : templateComplaints(source, { contentType: type, shape, path: ["followUp", "requests", index, field] });
+      source === "" ? [] : validateTemplate(source, { contentType: type, shape, path: ["followUp", "requests", index, field] });
     return [...check("path", path, "application/x-www-form-urlencoded"), ...check("body", body, bodyType)];
   });
 }
 
 const cel: readonly CelRule[] = [
-  unsentBodyCel,
+  bodyMethodCel,
   {
     rule: "!has(self.url) || !has(self.urlSecretRef)",
     message: "url and urlSecretRef are both set",
@@ -254,14 +258,14 @@ const cel: readonly CelRule[] = [
   ...followUpCel,
   {
     rule: "!has(self.perCommit) || !self.perCommit || (!has(self.followUp) && (!has(self.format) || self.format == 'template'))",
-    message: perCommitNeeds,
+    message: perCommitRequirement,
     fieldPath: ".perCommit",
   },
 ];
 
 /** A webhook as a Notification may write it: every field may come from a higher level. */
-export function webhookSchema(secret: SecretSchema) {
-  return checked(partialSchema(secret), { complain: complainOfCombination, cel }).describe(
+export function createWebhookSchema(secret: SecretSchema) {
+  return addValidation(createPartialSchema(secret), { validate: validateCombination, cel }).describe(
     "Sends an HTTP request to any receiver.",
   );
 }

@@ -1,68 +1,79 @@
-import { slowFromMs } from "../waiting.ts";
-import { type ToldApp, isUnsettled } from "../../delivery/stream/told-apps.ts";
+import { getSlowFromMs } from "../waiting.ts";
+import { type ReportedAppRecord, isAppUnsettled } from "../../delivery/stream/reported-apps.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
-import { hasLeft, idOf } from "../../pull-requests/ledger.ts";
-import { differenceOf } from "../../verdict/bundles/bundle-difference.ts";
-import { changedWith, onlyFollowsChildren } from "../../verdict/bundles/parent-bundle.ts";
+import { isEntryAbsent, getEntryId } from "../../pull-requests/ledger.ts";
+import { compareBundleFacts } from "../../verdict/bundles/bundle-difference.ts";
+import { createSameCommitTest, hasOnlyChildChanges } from "../../verdict/bundles/parent-bundle.ts";
 import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
-import { readStamp } from "../../verdict/bundles/stamp.ts";
+import { parseBundleRevision } from "../../verdict/bundles/bundle-revision.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
-import { alertStepOf, changeOfAlert, mayFailAgain, refreshedFailure } from "./alert-change.ts";
-import { type AppChange, type AppPass, placeOf, recordOf } from "./app-pass.ts";
-import { type ComparedApp, changeTo, hasNewContent, isOnlyForced, stampOf, comparedAppOf } from "./compared-app.ts";
+import { computeAlertStep, detectAlertChange, mayFailAgain, refreshFailureRecord } from "./alert-change.ts";
+import { type AppChange, type AppReportContext, getIdentityFields, findAppRecord } from "./app-report-context.ts";
+import {
+  type ComparedApp,
+  newAppChange,
+  hasNewContent,
+  isOnlyForced,
+  getContentFingerprint,
+  compareApp,
+} from "./compared-app.ts";
 import { explainRecovery, isProblemReplaced } from "./recovery.ts";
-import { changeOfCapacity, endOfWarning, mayWarn, warningOfApp } from "./warning-change.ts";
-import { areAlikeFacts } from "../../verdict/bundles/parts.ts";
+import { detectCapacityChange, detectWarningRecovery, mayWarn, detectWarning } from "./warning-change.ts";
+import { isSameExceptStages } from "../../verdict/bundles/parts.ts";
 import { isReduced } from "../../app/health.ts";
 
-/*
- * | what happens                                     | what follows                            | where                           |
+/**
+ * | what happens                                     | what follows                            | where
+ * |
  * |--------------------------------------------------|-----------------------------------------|---------------------------------|
- * | new content runs                                 | AppDeployed or AppRolledBack            | `successOfApp`                  |
- * | an app is edited by hand, and nothing is lacking | AppFailed with the harm "edited"        | alert-change.ts: open           |
- * | an app is down, or lacks a resource              | AppFailed with the harm "down"          | alert-change.ts: open, escalate |
- * | a fix fails too, or many more clusters fail      | AppFailed again                         | alert-change.ts: keep           |
- * | a workload goes down beside something lesser     | AppFailed again                         | alert-change.ts: keep           |
- * | the rollout of a fix hides a failure             | nothing; its alert stays open           | app/alert.ts                    |
- * | a failing app is healthy again, or only edited   | its alert ends                          | alert-change.ts: end, ease      |
- * | a revert brings back the content that ran        | AppRecovered, also after a warning      | recovery.ts                     |
- * | an app of a shared alert recovers, then fails    | an alert of its own                     | `isStillExpected` there         |
- * | Pods show a fault before the grace period ends   | AppWarning, once                        | warning-change.ts               |
- * | an app lacks Pods for long, and half still serve | AppWarning, once                        | `changeOfCapacity` there        |
- * | new content is on its way                        | AppDeploying, and AppWaiting if slow    | `progressOfApp`                 |
- * | the failure of Fleet's Job begins or ends        | an alert of the GitRepo, and of no app  | git-repo-failure.ts             |
+ * | new content runs                                 | AppDeployed or AppRolledBack            | `detectSuccess`
+ * | | an app is edited by hand, and nothing is lacking | AppFailed with the harm "edited"        | alert-change.ts: open
+ * | | an app is down, or lacks a resource              | AppFailed with the harm "down"          | alert-change.ts: open,
+ * escalate | | a fix fails too, or many more clusters fail      | AppFailed again                         | alert-change.ts: keep
+ * | | a workload goes down beside something lesser     | AppFailed again                         | alert-change.ts: keep
+ * | | the rollout of a fix hides a failure             | nothing; its alert stays open           | app/alert.ts
+ * | | a failing app is healthy again, or only edited   | its alert ends                          | alert-change.ts: end, ease
+ * | | a revert brings back the content that ran        | AppRecovered, also after a warning      | recovery.ts
+ * | | an app of a shared alert recovers, then fails    | an alert of its own                     | `isStillExpected` there
+ * | | Pods show a fault before the grace period ends   | AppWarning, once                        | warning-change.ts
+ * | | an app lacks Pods for long, and half still serve | AppWarning, once                        | `detectCapacityChange` there
+ * | | new content is on its way                        | AppDeploying, and AppWaiting if slow    | `detectProgress`
+ * | | the failure of Fleet's Job begins or ends        | an alert of the GitRepo, and of no app  | git-repo-failure.ts
+ * |
  */
 
 /** What has happened to an app that is on the target; undefined if nothing has. A pass reports only the first change found. */
-export function changeOfApp(bundle: TargetBundle, pass: AppPass): AppChange | undefined {
-  const compared = comparedAppOf(bundle, pass);
-  if (compared.isNew && !pass.isAdmitted) return undefined;
-  const alert = alertStepOf(compared, pass);
+export function detectAppChange(bundle: TargetBundle, context: AppReportContext): AppChange | undefined {
+  const compared = compareApp(bundle, context);
+  if (compared.isNew && !context.isAdmitted) return undefined;
+  const alert = computeAlertStep(compared, context);
   return (
-    successOfApp(compared, { endsAlert: alert.step === "end" }, pass) ??
-    changeOfAlert(compared, alert, pass) ??
-    warningOfApp(compared, pass) ??
-    endOfWarning(compared, pass) ??
-    changeOfCapacity(compared, pass) ??
-    progressOfApp(compared, pass)
+    detectSuccess(compared, { endsAlert: alert.step === "end" }, context) ??
+    detectAlertChange(compared, alert, context) ??
+    detectWarning(compared, context) ??
+    detectWarningRecovery(compared, context) ??
+    detectCapacityChange(compared, context) ??
+    detectProgress(compared, context)
   );
 }
 
 /** The changes that may soon come for an app which has none yet. */
-export function expectedOfApp(bundle: TargetBundle, pass: AppPass): readonly AppChange[] {
+export function listExpectedChanges(bundle: TargetBundle, context: AppReportContext): readonly AppChange[] {
   if (bundle.phase === "ready") return [];
-  const compared = comparedAppOf(bundle, pass);
-  const { told, isNew } = compared;
+  const compared = compareApp(bundle, context);
+  const { reported, isNew } = compared;
   const hasSymptom = bundle.clusters().some((it) => it.symptom !== undefined);
-  const isTroubled = isNew ? bundle.trouble !== undefined : hasSymptom;
+  const isUnhealthy = isNew ? bundle.problem !== undefined : hasSymptom;
   const likely: readonly (readonly [AppEvent, boolean])[] = [
-    [deployedEvent(pass), isNew && !isTroubled],
-    ["AppRecovered", told?.failure !== undefined || (!isNew && isProblemReplaced(compared, pass))],
-    ["AppFailed", told?.failure === undefined ? isTroubled : mayFailAgain(compared)],
-    ["AppWarning", (hasSymptom || isReduced(bundle)) && mayWarn(compared, pass)],
+    [getDeployedEvent(context), isNew && !isUnhealthy],
+    ["AppRecovered", reported?.failure !== undefined || (!isNew && isProblemReplaced(compared, context))],
+    ["AppFailed", reported?.failure === undefined ? isUnhealthy : mayFailAgain(compared)],
+    ["AppWarning", (hasSymptom || isReduced(bundle)) && mayWarn(compared, context)],
   ];
-  return likely.flatMap(([event, isLikely]) => (isLikely ? { ...changeTo(event, compared, pass), timing: "expected" } : []));
+  return likely.flatMap(([event, isLikely]) =>
+    isLikely ? { ...newAppChange(event, compared, context), timing: "expected" } : [],
+  );
 }
 
 const ownEvents = new Set<AppEvent>(["AppFailed", "AppWarning", "AppRecovered", "AppRemoved"]);
@@ -71,111 +82,123 @@ const ownEvents = new Set<AppEvent>(["AppFailed", "AppWarning", "AppRecovered", 
  * True if the app only changes along with another: as the bundle of its parent folder, or by options that Fleet has set by
  * itself. A failure, a warning, a recovery, a removal or a new version is never such an echo.
  */
-export function isEcho(change: AppChange): boolean {
-  const { event, before, after, pass } = change;
-  if (pass === undefined) return false;
-  const { byName } = pass.targetBundles;
+export function isSideEffect(change: AppChange): boolean {
+  const { event, before, after, context } = change;
+  if (context === undefined) return false;
+  const { byName } = context.targetBundles;
   const bundle = byName.get(after.identity.bundle);
-  if (bundle === undefined || ownEvents.has(event) || (before && isUnsettled(before.record))) return false;
+  if (bundle === undefined || ownEvents.has(event) || (before && isAppUnsettled(before.record))) return false;
   const ran = before?.record.ran;
-  if (onlyFollowsChildren(bundle, { before: ran, isChanged: changedWith(bundle, byName) })) return true;
-  return hasOptionsFromFleet(change, bundle, pass) && isSameValue(ran?.versions, bundle.facts.versions);
+  if (hasOnlyChildChanges(bundle, { before: ran, isChanged: createSameCommitTest(bundle, byName) })) return true;
+  return hasOptionsFromFleet(change, bundle, context) && isSameValue(ran?.versions, bundle.facts.versions);
 }
 
 /**
  * True if the bundle's options have changed in a rollout whose landings did not touch the bundle. Fleet does that itself: it
  * notes the resources that a bundle takes over from a removed bundle, and drops the note with the next commit.
  */
-function hasOptionsFromFleet({ event, before, entries }: AppChange, bundle: TargetBundle, { stream, rollout }: AppPass): boolean {
+function hasOptionsFromFleet(
+  { event, before, entries }: AppChange,
+  bundle: TargetBundle,
+  { stream, rollout }: AppReportContext,
+): boolean {
   const ran = before?.record.ran;
   if (event !== "AppDeployed" || entries.length > 0 || ran === undefined || bundle.values !== undefined) return false;
   const isOfThisRollout = (it: Entry) => it.commit === rollout.key.commit && it.state.ms >= rollout.startedMs;
-  return differenceOf(ran, bundle.facts) === "options" && stream.ledger.entries.some(isOfThisRollout);
+  return compareBundleFacts(ran, bundle.facts) === "options" && stream.ledger.entries.some(isOfThisRollout);
 }
 
 /** The record of an app that has no news, if it needs an update; otherwise undefined. */
-export function refreshedRecord(bundle: TargetBundle, pass: AppPass): ToldApp | undefined {
+export function refreshAppRecord(bundle: TargetBundle, context: AppReportContext): ReportedAppRecord | undefined {
   const { facts, phase } = bundle;
-  const told = recordOf({ bundle, pass })?.record;
-  if (told === undefined || told.isGone === true) return undefined;
-  const { ran, failure, warning, underWay } = told;
+  const reported = findAppRecord({ bundle, context })?.record;
+  if (reported === undefined || reported.isGone === true) return undefined;
+  const { ran, failure, warning, underWay } = reported;
   // The digest of a bundle that was found in trouble, or in the middle of a commit, shows only later.
   const isCurrent =
     (phase === "ready" && !hasNewContent(bundle, ran)) ||
     (ran?.revision === facts.revision && ran.digest === undefined) ||
-    (facts.digest !== undefined && isOnlyForced({ bundle, told }, pass));
-  const isAtRest = isCurrent && phase === "ready" && (failure ?? underWay ?? warning) === undefined;
+    (facts.digest !== undefined && isOnlyForced({ bundle, reported }, context));
+  const isStable = isCurrent && phase === "ready" && (failure ?? underWay ?? warning) === undefined;
   const fields = {
-    ...(isCurrent && { ...placeOf({ bundle, pass }), ran: facts }),
-    ...(isAtRest && { landings: presentLandings(pass.entriesOf(facts.name)) }),
-    ...(failure && { failure: refreshedFailure(comparedAppOf(bundle, pass), failure, pass) }),
-    ...(warning?.stamp === "" && { warning: { ...warning, stamp: stampOf(bundle) } }),
+    ...(isCurrent && { ...getIdentityFields({ bundle, context }), ran: facts }),
+    ...(isStable && { landings: listPresentLandingIds(context.getEntries(facts.name)) }),
+    ...(failure && { failure: refreshFailureRecord(compareApp(bundle, context), failure, context) }),
+    ...(warning?.stamp === "" && { warning: { ...warning, stamp: getContentFingerprint(bundle) } }),
   };
   const isSame = Object.entries(fields).every(([name, value]) =>
-    name === "ran" ? areAlikeFacts(facts, ran) : isSameValue(value, told[name as keyof ToldApp]),
+    name === "ran" ? isSameExceptStages(facts, ran) : isSameValue(value, reported[name as keyof ReportedAppRecord]),
   );
-  return isSame ? undefined : { ...told, ...fields };
+  return isSame ? undefined : { ...reported, ...fields };
 }
 
 /** The ids of the landings that Fleet's commit contains. A landing that was rolled back is news again when it returns. */
-function presentLandings(entries: readonly Entry[]): readonly string[] {
-  return entries.filter((it) => !hasLeft(it)).map(idOf);
+function listPresentLandingIds(entries: readonly Entry[]): readonly string[] {
+  return entries.filter((it) => !isEntryAbsent(it)).map(getEntryId);
 }
 
-export function deployedEvent({ stream }: AppPass): AppEvent {
+export function getDeployedEvent({ stream }: AppReportContext): AppEvent {
   return stream.apps?.rolledBackFrom ? "AppRolledBack" : "AppDeployed";
 }
 
 /** The news of an app that is ready: its new content runs, its alert ends, or both. */
-function successOfApp(compared: ComparedApp, { endsAlert }: { endsAlert: boolean }, pass: AppPass): AppChange | undefined {
-  const { bundle, health, told, isNew } = compared;
+function detectSuccess(
+  compared: ComparedApp,
+  { endsAlert }: { endsAlert: boolean },
+  context: AppReportContext,
+): AppChange | undefined {
+  const { bundle, health, reported, isNew } = compared;
   if (health.kind !== "ready") return undefined;
   // A revert or a rollback ends a problem with the content that ran before, which is not new.
-  const isReplaced = isProblemReplaced(compared, pass);
-  const endsWarning = isReplaced && told?.failure === undefined && told?.underWay === undefined;
-  if (!(isNew || endsAlert || endsWarning || told?.underWay !== undefined)) return undefined;
-  const isTakenBack = deployedEvent(pass) === "AppRolledBack" && isReplaced;
-  const event = (endsAlert || endsWarning) && !isNew && !isTakenBack ? "AppRecovered" : deployedEvent(pass);
-  const change = explainRecovery(changeTo(event, compared, pass), compared, pass);
-  const entries = pass.entriesOf(bundle.facts.name);
+  const isReplaced = isProblemReplaced(compared, context);
+  const endsWarning = isReplaced && reported?.failure === undefined && reported?.underWay === undefined;
+  if (!(isNew || endsAlert || endsWarning || reported?.underWay !== undefined)) return undefined;
+  const isRolledBack = getDeployedEvent(context) === "AppRolledBack" && isReplaced;
+  const event = (endsAlert || endsWarning) && !isNew && !isRolledBack ? "AppRecovered" : getDeployedEvent(context);
+  const change = explainRecovery(newAppChange(event, compared, context), compared, context);
+  const entries = context.getEntries(bundle.facts.name);
   // If the alert outlasts this success, its end is no return to a former version.
-  const failure = endsAlert ? undefined : told?.failure && { ...told.failure, versions: undefined };
+  const failure = endsAlert ? undefined : reported?.failure && { ...reported.failure, versions: undefined };
   const ended = { underWay: undefined, warning: undefined, isReduced: undefined, failure };
-  const after = { ...change.after, ran: bundle.facts, landings: presentLandings(entries), ...ended };
-  const left = entries.filter((it) => it.leftWith === pass.stream.apps?.rolledBackFrom);
-  return { ...change, after, ...(event === "AppRolledBack" && { entries: left, changedBy: "" }) };
+  const after = { ...change.after, ran: bundle.facts, landings: listPresentLandingIds(entries), ...ended };
+  const rolledBack = entries.filter((it) => it.lastPresentIn === context.stream.apps?.rolledBackFrom);
+  return { ...change, after, ...(event === "AppRolledBack" && { entries: rolledBack, changedBy: "" }) };
 }
 
 /** AppDeploying or AppWaiting for an app whose new content is on its way. Each is recorded only if the rule asks for it. */
-function progressOfApp(compared: ComparedApp, pass: AppPass): AppChange | undefined {
-  const { bundle, health, told, isNew } = compared;
+function detectProgress(compared: ComparedApp, context: AppReportContext): AppChange | undefined {
+  const { bundle, health, reported, isNew } = compared;
   if (!isNew || health.kind === "failed") return undefined;
-  if (!isContentKnown(bundle, pass) || isRetryOfFailure(compared, pass)) return undefined;
-  const stamp = bundle.facts.revision;
-  const verdict = health.ofCommit;
-  const reportedCause = told?.underWay?.stamp === stamp ? told.underWay.cause : undefined;
-  const cause = causeOfWait(verdict, reportedCause, pass);
+  if (!isContentKnown(bundle, context) || isRetryOfFailure(compared, context)) return undefined;
+  const fingerprint = bundle.facts.revision;
+  const verdict = health.commitVerdict;
+  const reportedCause = reported?.underWay?.stamp === fingerprint ? reported.underWay.cause : undefined;
+  const cause = getWaitCause(verdict, reportedCause, context);
   const event = cause === "" ? "AppDeploying" : "AppWaiting";
-  if (cause === reportedCause || !pass.appRecords.rule.events.has(event)) return undefined;
-  const change = changeTo(event, compared, pass);
-  const timing = event === "AppDeploying" && !pass.targetBundles.isComplete ? "early" : "due";
-  return { ...change, after: { ...change.after, underWay: { stamp, cause } }, timing, verdict };
+  if (cause === reportedCause || !context.appRecords.rule.events.has(event)) return undefined;
+  const change = newAppChange(event, compared, context);
+  const timing = event === "AppDeploying" && !context.targetBundles.isComplete ? "early" : "due";
+  return { ...change, after: { ...change.after, underWay: { stamp: fingerprint, cause } }, timing, verdict };
 }
 
 /** True once Fleet has written the Bundle. For a Bundle with variants, the digest of this target's variants must be known too. */
-function isContentKnown({ facts, record }: TargetBundle, { targetBundles }: AppPass): boolean {
+function isContentKnown({ facts, record }: TargetBundle, { targetBundles }: AppReportContext): boolean {
   return targetBundles.isWritten && (facts.digest !== undefined || record.digests === undefined);
 }
 
 /** True if Fleet only tries the failed content again: after a forced sync, or with the same revision. */
-function isRetryOfFailure({ bundle, told }: ComparedApp, { isForced }: AppPass): boolean {
-  if (told?.failure === undefined) return false;
-  return isForced || readStamp(told.failure.stamp).revision === bundle.facts.revision;
+function isRetryOfFailure({ bundle, reported }: ComparedApp, { isForced }: AppReportContext): boolean {
+  if (reported?.failure === undefined) return false;
+  return isForced || parseBundleRevision(reported.failure.stamp).revision === bundle.facts.revision;
 }
 
 /** Why the app's rollout takes long: a fault of Pods, or else the cause that was reported, or else "slow". "" if it does not. */
-function causeOfWait(verdict: Rollout | undefined, reportedCause: string | undefined, { appRecords, alarm }: AppPass): string {
+function getWaitCause(
+  verdict: Rollout | undefined,
+  reportedCause: string | undefined,
+  { appRecords, timer }: AppReportContext,
+): string {
   if (!appRecords.rule.events.has("AppWaiting")) return reportedCause ?? "";
-  const isSlow = verdict?.phase === "deploying" && alarm.passed(slowFromMs(verdict));
+  const isSlow = verdict?.phase === "deploying" && timer.hasPassed(getSlowFromMs(verdict));
   return verdict?.causeId || reportedCause || (isSlow ? "slow" : "");
 }

@@ -1,17 +1,23 @@
 import { acknowledgementFlushMs } from "../../delivery/stream/delivery.ts";
-import { type DeliveryState, closeStream, markUnsaved, streamsNamed } from "../../delivery/stream/state.ts";
-import { type StreamIdentity, type StreamState, gitRepoNameOf, streamKey } from "../../delivery/stream/stream.ts";
-import { type ToldApp, appPrefix, isUnsettled, putApps, recordKeyOf } from "../../delivery/stream/told-apps.ts";
-import { type Rule, sendingEvery } from "../../notification/rule.ts";
-import type { Alarm } from "../../verdict/alarm.ts";
+import { type DeliveryState, closeStream, markUnsaved, listStreamsByName } from "../../delivery/stream/state.ts";
+import { type StreamIdentity, type StreamState, getStreamGitRepoName, toStreamKey } from "../../delivery/stream/stream.ts";
+import {
+  type ReportedAppRecord,
+  appSubjectPrefix,
+  isAppUnsettled,
+  putAppRecords,
+  getAppRecordKey,
+} from "../../delivery/stream/reported-apps.ts";
+import { type Rule, withOrderEvery } from "../../notification/rule.ts";
+import type { WakeTimer } from "../../verdict/wake-timer.ts";
 
 /** An app's record, and the stream that has it. */
 export interface RecordInStream {
-  readonly record: ToldApp;
+  readonly record: ReportedAppRecord;
   readonly stream: StreamState;
 }
 
-/** All that one rule has reported about one GitRepo's apps (see delivery/stream/told-apps.ts). */
+/** All that one rule has reported about one GitRepo's apps (see delivery/stream/reported-apps.ts). */
 export interface AppRecords {
   readonly state: DeliveryState;
   readonly rule: Rule;
@@ -21,18 +27,20 @@ export interface AppRecords {
   readonly own: StreamState | undefined;
   /** The streams of the apps that have a waiting message, an open alert or a rollout that is reported as under way. */
   readonly appStreams: readonly StreamState[];
-  /** The newest record for each `recordKeyOf`, which is the one with the greatest `serial`. */
+  /** The newest record for each `getAppRecordKey`, which is the one with the greatest `serial`. */
   readonly byKey: Map<string, RecordInStream>;
 }
 
-export function appRecordsOf(
+export function collectAppRecords(
   state: DeliveryState,
   { rule, identity: some }: { rule: Rule; identity: StreamIdentity },
 ): AppRecords {
   const identity = { ...some, subject: "" };
-  const key = streamKey(identity);
+  const key = toStreamKey(identity);
   const own = state.streams.get(key);
-  const appStreams = streamsNamed(state, gitRepoNameOf({ identity })).filter((it) => it.key.startsWith(`${key}:${appPrefix}`));
+  const appStreams = listStreamsByName(state, getStreamGitRepoName({ identity })).filter((it) =>
+    it.key.startsWith(`${key}:${appSubjectPrefix}`),
+  );
   const byKey = new Map<string, RecordInStream>();
   for (const stream of own === undefined ? appStreams : [own, ...appStreams])
     for (const [name, record] of stream.apps?.records ?? [])
@@ -41,24 +49,24 @@ export function appRecordsOf(
 }
 
 /** The records for which the receiver expects another message in this stream. */
-export function unsettledIn({ byKey }: AppRecords, stream: StreamState): readonly ToldApp[] {
+export function listUnsettledRecords({ byKey }: AppRecords, stream: StreamState): readonly ReportedAppRecord[] {
   return [...(stream.apps?.records ?? [])].flatMap(([key, record]) =>
-    isUnsettled(record) && byKey.get(key)?.stream === stream ? record : [],
+    isAppUnsettled(record) && byKey.get(key)?.stream === stream ? record : [],
   );
 }
 
 /** Puts records into the stream `into`. By default each stays in the stream that has it, and a new one goes to `own`. */
-export function keepRecords(
+export function storeAppRecords(
   appRecords: AppRecords,
-  { records, into }: { records: readonly ToldApp[]; into?: StreamState },
+  { records, into }: { records: readonly ReportedAppRecord[]; into?: StreamState },
   now: number,
 ): void {
-  const byStream = Map.groupBy(records, (it) => into ?? appRecords.byKey.get(recordKeyOf(it))?.stream ?? appRecords.own);
+  const byStream = Map.groupBy(records, (it) => into ?? appRecords.byKey.get(getAppRecordKey(it))?.stream ?? appRecords.own);
   for (const [stream, same] of byStream) {
     if (stream === undefined) continue;
-    putApps(stream, same);
+    putAppRecords(stream, same);
     markUnsaved(appRecords.state, stream, { isUrgent: false, now });
-    for (const record of same) appRecords.byKey.set(recordKeyOf(record), { record, stream });
+    for (const record of same) appRecords.byKey.set(getAppRecordKey(record), { record, stream });
   }
 }
 
@@ -66,34 +74,34 @@ export function keepRecords(
  * The rule for an app's stream. Its messages cannot be made again from Fleet's objects, because the records count them as
  * reported. So they are all stored and sent, as under `order: every`, unless `tell` replaces one.
  */
-export function appStreamRule(rule: Rule): Rule {
-  return sendingEvery(rule);
+export function toAppStreamRule(rule: Rule): Rule {
+  return withOrderEvery(rule);
 }
 
 /** The pause before the next try to close a finished app stream. The Delivery with its records is written by then. */
 const releasePauseMs = 5_000;
 
 /** Moves the records of finished app streams to the GitRepo's own stream, and closes the app streams once the move is stored. */
-export function closeFinishedAppStreams(appRecords: AppRecords, alarm: Alarm): void {
+export function closeFinishedAppStreams(appRecords: AppRecords, timer: WakeTimer): void {
   const { state, own, appStreams } = appRecords;
-  const { now } = alarm;
+  const { now } = timer;
   if (own === undefined) return;
   // Records are saved within `acknowledgementFlushMs`. An unsaved change that may wait longer is about something else.
   const isStored = ({ key }: StreamState) => {
-    const { saving = null, dirtySinceMs = Infinity, flushMs = 0, isUrgent = false } = state.deliveryOf.get(key) ?? {};
+    const { saving = null, dirtySinceMs = Infinity, flushMs = 0, isUrgent = false } = state.deliveryByStream.get(key) ?? {};
     return saving === null && !isUrgent && (dirtySinceMs === Infinity || flushMs > acknowledgementFlushMs);
   };
   for (const stream of appStreams) {
-    if (stream.queue.length > 0 || unsettledIn(appRecords, stream).length > 0) continue;
+    if (stream.queue.length > 0 || listUnsettledRecords(appRecords, stream).length > 0) continue;
     const records = [...(stream.apps?.records.values() ?? [])].filter((it) => {
-      const key = recordKeyOf(it);
+      const key = getAppRecordKey(it);
       return appRecords.byKey.get(key)?.stream === stream && own.apps?.records.get(key) !== it;
     });
-    if (records.length > 0) keepRecords(appRecords, { records, into: own }, now);
+    if (records.length > 0) storeAppRecords(appRecords, { records, into: own }, now);
     // A stream that is opened again starts numbering at the current second, and must not reuse a number.
     if (isStored(own) && now > stream.sequence * 1_000) closeStream(state, stream, now);
-    else alarm.passed(now + releasePauseMs);
+    else timer.hasPassed(now + releasePauseMs);
   }
   const gone = appStreams.length > 0 ? [] : [...appRecords.byKey].flatMap(([key, it]) => (it.record.isGone === true ? key : []));
-  if (gone.length > 0) putApps(own, [], gone);
+  if (gone.length > 0) putAppRecords(own, [], gone);
 }

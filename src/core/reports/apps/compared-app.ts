@@ -1,14 +1,20 @@
-import { type AppHealth, isOnlyEdited, healthOf } from "../../app/health.ts";
-import { versionsByBundle } from "../../app/versions-on.ts";
-import type { ToldApp } from "../../delivery/stream/told-apps.ts";
-import { shortHash } from "../../fleet/short-hash.ts";
+import { type AppHealth, isOnlyEdited, computeAppHealth } from "../../app/health.ts";
+import { createVersionFinder } from "../../app/bundle-versions.ts";
+import type { ReportedAppRecord } from "../../delivery/stream/reported-apps.ts";
+import { toShortHash } from "../../fleet/short-hash.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
-import { hasLeft, idOf } from "../../pull-requests/ledger.ts";
-import { differenceOf, differenceOfStamps } from "../../verdict/bundles/bundle-difference.ts";
+import { isEntryAbsent, getEntryId } from "../../pull-requests/ledger.ts";
+import { compareBundleFacts, compareBundleRevisions } from "../../verdict/bundles/bundle-difference.ts";
 import type { BundleFacts, TargetBundle } from "../../verdict/rollout.ts";
-import { readDigest, writeStamp } from "../../verdict/bundles/stamp.ts";
+import { parseDigest, serializeBundleRevision } from "../../verdict/bundles/bundle-revision.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
-import { type AppChange, type AppPass, nextRecord, placeOf, recordOf } from "./app-pass.ts";
+import {
+  type AppChange,
+  type AppReportContext,
+  buildNextRecord,
+  getIdentityFields,
+  findAppRecord,
+} from "./app-report-context.ts";
 import type { RecordInStream } from "./app-records.ts";
 
 /** One app as it is now, beside what the receiver knows of it. */
@@ -17,93 +23,110 @@ export interface ComparedApp {
   readonly health: AppHealth;
   readonly before: RecordInStream | undefined;
   /** The record in `before`, unless the app was removed. */
-  readonly told: ToldApp | undefined;
+  readonly reported: ReportedAppRecord | undefined;
   /** True if the bundle has other content than last ran well. */
   readonly isNew: boolean;
 }
 
-export function comparedAppOf(bundle: TargetBundle, pass: AppPass): ComparedApp {
-  const before = recordOf({ bundle, pass });
-  const told = before?.record.isGone === true ? undefined : before?.record;
-  const health = healthOf(bundle, pass.rollout);
-  return { bundle, health, before, told, isNew: hasNewContent(bundle, told?.ran) && !isOnlyForced({ bundle, told }, pass) };
+export function compareApp(bundle: TargetBundle, context: AppReportContext): ComparedApp {
+  const before = findAppRecord({ bundle, context });
+  const reported = before?.record.isGone === true ? undefined : before?.record;
+  const health = computeAppHealth(bundle, context.rollout);
+  return {
+    bundle,
+    health,
+    before,
+    reported,
+    isNew: hasNewContent(bundle, reported?.ran) && !isOnlyForced({ bundle, reported }, context),
+  };
 }
 
 /** True if the bundle differs from `ran`. While the digest is unknown, Fleet's ids say whether the change reaches this target. */
 export function hasNewContent({ facts, changedBy }: TargetBundle, ran: BundleFacts | undefined): boolean {
   if (ran === undefined) return true;
-  const difference = differenceOf(ran, facts);
+  const difference = compareBundleFacts(ran, facts);
   return difference === "unknown" ? changedBy !== "" : difference !== "none";
 }
 
 /** True if a forced sync explains all that differs from the content that ran. */
-export function isOnlyForced({ bundle, told }: Pick<ComparedApp, "bundle" | "told">, pass: AppPass): boolean {
-  if (!pass.isForced || told?.ran === undefined || told.underWay !== undefined) return false;
-  const [files, filesBefore] = [bundle.facts, told.ran].map((it) => it.digest && readDigest(it.digest).files);
-  return (files === undefined || files === filesBefore) && untoldEntries({ bundle, told }, pass).length === 0;
+export function isOnlyForced({ bundle, reported }: Pick<ComparedApp, "bundle" | "reported">, context: AppReportContext): boolean {
+  if (!context.isForced || reported?.ran === undefined || reported.underWay !== undefined) return false;
+  const [files, filesBefore] = [bundle.facts, reported.ran].map((it) => it.digest && parseDigest(it.digest).files);
+  return (files === undefined || files === filesBefore) && listUnreportedEntries({ bundle, reported }, context).length === 0;
 }
 
 /** A text that identifies the bundle's content; "" while Fleet has not shown the content. */
-export function stampOf({ facts: { revision, digest } }: Pick<TargetBundle, "facts">): string {
-  return digest === undefined ? "" : writeStamp({ revision, ...readDigest(digest) });
+export function getContentFingerprint({ facts: { revision, digest } }: Pick<TargetBundle, "facts">): string {
+  return digest === undefined ? "" : serializeBundleRevision({ revision, ...parseDigest(digest) });
 }
 
-/** How the bundle's content differs from that of an earlier `stampOf`. Content that is not known does not differ. */
-export function differenceSince(stamp: string, bundle: TargetBundle): ReturnType<typeof differenceOfStamps> {
-  const now = stampOf(bundle);
-  return stamp === "" || now === "" ? "none" : differenceOfStamps(stamp, now);
+/**
+ * How the bundle's content differs from that of an earlier `getContentFingerprint`. Content that is not known does not differ.
+ */
+export function compareContentWith(fingerprint: string, bundle: TargetBundle): ReturnType<typeof compareBundleRevisions> {
+  const now = getContentFingerprint(bundle);
+  return fingerprint === "" || now === "" ? "none" : compareBundleRevisions(fingerprint, now);
 }
 
-/** The value for `ToldFailure.versions`. */
-export function hashVersions({ facts }: TargetBundle, { rollout, ledger }: AppPass): string {
-  const versions = versionsByBundle({ rollout, ledger: ledger() })(facts);
-  return shortHash(versions.map((it) => it.version).join());
+/** The value for `ReportedFailure.versions`. */
+export function hashVersions({ facts }: TargetBundle, { rollout, ledger }: AppReportContext): string {
+  const versions = createVersionFinder({ rollout, ledger: ledger() })(facts);
+  return toShortHash(versions.map((it) => it.version).join());
 }
 
 /** A change that is due, and that leaves the app's record as it is. Callers add what their event changes. */
-export function changeTo(event: AppEvent, compared: ComparedApp, pass: AppPass): AppChange {
+export function newAppChange(event: AppEvent, compared: ComparedApp, context: AppReportContext): AppChange {
   const { bundle, before, isNew } = compared;
-  const after = nextRecord(before, placeOf({ bundle, pass }));
-  const entries = untoldEntries(compared, pass);
-  const cause = causeOf(event, compared, entries);
-  return { event, before, pass, after, cause, timing: "due", entries, changedBy: isNew ? unlistedCommit(bundle, pass) : "" };
+  const after = buildNextRecord(before, getIdentityFields({ bundle, context }));
+  const entries = listUnreportedEntries(compared, context);
+  const cause = computeCauseKey(event, compared, entries);
+  return {
+    event,
+    before,
+    context,
+    after,
+    cause,
+    timing: "due",
+    entries,
+    changedBy: isNew ? getUnlistedCommit(bundle, context) : "",
+  };
 }
 
 /** The commit that has changed the bundle, unless the ledger knows its files and has found them to be about other apps. */
-function unlistedCommit({ changedBy, facts }: TargetBundle, { stream }: AppPass): string {
-  const isOfOthers = (it: Entry) => it.impact === "none" || it.bundles?.includes(facts.name) === false;
-  return stream.ledger.entries.some((it) => it.commit === changedBy && isOfOthers(it)) ? "" : changedBy;
+function getUnlistedCommit({ changedBy, facts }: TargetBundle, { stream }: AppReportContext): string {
+  const affectsOnlyOthers = (it: Entry) => it.impact === "none" || it.bundles?.includes(facts.name) === false;
+  return stream.ledger.entries.some((it) => it.commit === changedBy && affectsOnlyOthers(it)) ? "" : changedBy;
 }
 
 /** The landings that have changed the app since it last ran well, without those that were undone, or lost lines after trouble. */
-function untoldEntries(
-  { bundle, told }: Pick<ComparedApp, "bundle" | "told">,
-  { entriesOf, targetBundles, rollout }: AppPass,
+function listUnreportedEntries(
+  { bundle, reported }: Pick<ComparedApp, "bundle" | "reported">,
+  { getEntries, targetBundles, rollout }: AppReportContext,
 ): readonly Entry[] {
   // A landing that is not matched to bundles counts for all apps that existed when it came.
-  const isNewApp = told?.ran === undefined && targetBundles.byName.size > 1;
-  const isArriving = ({ cameWith, state }: Entry) =>
-    cameWith === bundle.changedBy || state.word === "open" || state.ms >= rollout.startedMs;
+  const isNewApp = reported?.ran === undefined && targetBundles.byName.size > 1;
+  const isArriving = ({ introducedBy, state }: Entry) =>
+    introducedBy === bundle.changedBy || state.status === "open" || state.ms >= rollout.startedMs;
   const isOlderThanApp = (it: Entry) => isNewApp && it.bundles === undefined && !isArriving(it);
-  const isThere = (it: Entry) => it.content === "whole" || (it.content !== "undone" && it.state.hasFailed !== true);
-  return entriesOf(bundle.facts.name).filter(
-    (it) => told?.landings.includes(idOf(it)) !== true && !hasLeft(it) && isThere(it) && !isOlderThanApp(it),
+  const isPresent = (it: Entry) => it.content === "whole" || (it.content !== "undone" && it.state.hasFailed !== true);
+  return getEntries(bundle.facts.name).filter(
+    (it) => reported?.landings.includes(getEntryId(it)) !== true && !isEntryAbsent(it) && isPresent(it) && !isOlderThanApp(it),
   );
 }
 
 /**
  * The value of `AppChange.cause`. Apps that no commit has changed fail for one reason if the same clusters show the same symptom.
  */
-function causeOf(event: AppEvent, { bundle, health, isNew }: ComparedApp, entries: readonly Entry[]): string {
+function computeCauseKey(event: AppEvent, { bundle, health, isNew }: ComparedApp, entries: readonly Entry[]): string {
   if (event === "AppRecovered") return "";
-  const ofChange = entries.map(idOf).join() || bundle.changedBy;
-  if (event !== "AppFailed" && event !== "AppWarning") return ofChange;
-  const troubled = bundle.clusters().filter((it) => it.symptom !== undefined);
-  const isOfCapacity = event === "AppWarning" && troubled.length === 0;
-  const concerned = isOfCapacity ? bundle.clusters().filter((it) => it.reduced !== undefined) : troubled;
-  const symptoms = concerned.map(({ key, symptom }) => `${key} ${symptom}`);
-  const cause = isNew ? ofChange : `on ${shortHash(symptoms.sort().join())}`;
+  const changeKey = entries.map(getEntryId).join() || bundle.changedBy;
+  if (event !== "AppFailed" && event !== "AppWarning") return changeKey;
+  const unhealthy = bundle.clusters().filter((it) => it.symptom !== undefined);
+  const isOfCapacity = event === "AppWarning" && unhealthy.length === 0;
+  const affected = isOfCapacity ? bundle.clusters().filter((it) => it.reduced !== undefined) : unhealthy;
+  const symptoms = affected.map(({ key, symptom }) => `${key} ${symptom}`);
+  const cause = isNew ? changeKey : `on ${toShortHash(symptoms.sort().join())}`;
   // An edit never shares an alert with an outage.
-  const isEdit = health.kind === "failed" ? health.harm === "edited" : troubled.length > 0 && troubled.every(isOnlyEdited);
+  const isEdit = health.kind === "failed" ? health.harm === "edited" : unhealthy.length > 0 && unhealthy.every(isOnlyEdited);
   return isEdit ? `${cause} edited` : cause;
 }

@@ -1,77 +1,78 @@
-import { streamsAtPager } from "../../delivery/sending/alert-ends.ts";
-import { type Part, newAlert } from "../../delivery/sending/joining.ts";
-import { type SharedAlert, noteSharedAlert } from "../../delivery/stream/siblings.ts";
+import { listStreamsAtPager } from "../../delivery/sending/alert-resolves.ts";
+import { type HeadMessage, newUnsharedAlert } from "../../delivery/sending/joining.ts";
+import { type SharedAlert, setSharedAlert } from "../../delivery/stream/siblings.ts";
 import { type DeliveryState, markUnsaved } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
-import { isAppStream, isUnsettled, recordKeyOf } from "../../delivery/stream/told-apps.ts";
+import { isAppStream, isAppUnsettled, getAppRecordKey } from "../../delivery/stream/reported-apps.ts";
 import { isWebhook } from "../../destination/kinds.ts";
-import { shortHash } from "../../fleet/short-hash.ts";
-import { alertKeysOf } from "./alert-keys.ts";
-import type { AppChange, AppPass } from "./app-pass.ts";
-import type { Batch } from "./batches.ts";
+import { toShortHash } from "../../fleet/short-hash.ts";
+import { listAlertKeys } from "./alert-keys.ts";
+import type { AppChange, AppReportContext } from "./app-report-context.ts";
+import type { ChangeBatch } from "./batches.ts";
 
 // A changed target or label can move a failing app to another stream with the same pager. The outage has paged already, so the
-// new stream shares the former one's alert. The former stream then leaves the resolve to it (delivery/sending/alert-ends.ts).
+// new stream shares the former one's alert. The former stream then leaves the resolve to it (delivery/sending/alert-resolves.ts).
 
-export interface Opening extends Part {
+export interface AlertOpening extends HeadMessage {
   readonly changes: readonly AppChange[];
 }
 
 /** True if the failure ends only because the app, or a cluster on which it has failed, has left the stream. */
-export function mayHaveMoved({ before, after, pass, details }: AppChange): boolean {
+export function mayHaveMoved({ before, after, context, details }: AppChange): boolean {
   if (details?.removal === "unreported") return true;
-  if (pass === undefined) return false;
-  const clusters = pass.bundleOf(recordKeyOf(after))?.clusters() ?? [];
-  const present = new Set(clusters.map((it) => shortHash(it.key)));
+  if (context === undefined) return false;
+  const clusters = context.getBundle(getAppRecordKey(after))?.clusters() ?? [];
+  const present = new Set(clusters.map((it) => toShortHash(it.key)));
   return before?.record.failure?.clusters?.some((it) => !present.has(it)) === true;
 }
 
 /** The alert that is open at the pager for this outage; undefined if there is none. */
-export function takeOverAlert(state: DeliveryState, opening: Opening): SharedAlert | undefined {
+export function takeOverAlert(state: DeliveryState, opening: AlertOpening): SharedAlert | undefined {
   const { config } = opening.rule;
   // An issue belongs to the thread of one stream.
   if (!isWebhook(config) || config.followUp !== null) return undefined;
-  const others = streamsAtPager(state, opening).filter((it) => isAppStream(it.identity));
+  const others = listStreamsAtPager(state, opening).filter((it) => isAppStream(it.identity));
   // The stream itself counts if the app has come back before its resolve was sent.
-  const formers = opening.changes.map(
+  const previousStreams = opening.changes.map(
     (change) =>
       [opening.stream, ...others].find((it) => waitsToResolve(it, change)) ?? others.find((it) => hasAlertOpen(it, change)),
   );
-  const [former] = formers;
-  if (former === undefined || formers.includes(undefined)) return undefined;
-  const end = former.queue[0]?.appNews;
-  if (end?.mayHaveMoved === true && end.cause !== undefined) return { ...newAlert(opening, end.alertKey), id: end.cause };
-  const [ownKey] = alertKeysOf(former, { isEscalated: false, endsFailure: false });
-  const alert = former.sharedAlert ?? newAlert(opening, ownKey);
-  noteSharedAlert(former, alert);
-  markUnsaved(state, former, { isUrgent: true, now: opening.message.createdMs });
+  const [previous] = previousStreams;
+  if (previous === undefined || previousStreams.includes(undefined)) return undefined;
+  const resolve = previous.queue[0]?.appUpdate;
+  if (resolve?.mayHaveMoved === true && resolve.cause !== undefined)
+    return { ...newUnsharedAlert(opening, resolve.alertKey), id: resolve.cause };
+  const [ownKey] = listAlertKeys(previous, { isEscalated: false, endsFailure: false });
+  const alert = previous.sharedAlert ?? newUnsharedAlert(opening, ownKey);
+  setSharedAlert(previous, alert);
+  markUnsaved(state, previous, { isUrgent: true, now: opening.message.createdMs });
   return { ...alert, escalations: undefined };
 }
 
 /** An alert that is taken over pages nobody. So the apps that are about to fail must not join it, and need their own. */
-export function withoutExpectedIfMoved(batch: Batch, { appRecords: { state, rule }, stream }: AppPass): Batch {
+export function dropExpectedIfMoved(batch: ChangeBatch, { appRecords: { state, rule }, stream }: AppReportContext): ChangeBatch {
   if (batch.event !== "AppFailed" || batch.expected.length === 0) return batch;
-  const others = streamsAtPager(state, { stream, rule }).filter((it) => isAppStream(it.identity));
+  const others = listStreamsAtPager(state, { stream, rule }).filter((it) => isAppStream(it.identity));
   const hasPaged = (change: AppChange) => others.some((it) => waitsToResolve(it, change) || hasAlertOpen(it, change));
   return batch.changes.every(hasPaged) ? { ...batch, expected: [] } : batch;
 }
 
 /** An alert with a new key, if another stream has taken over an alert with this stream's own key; otherwise undefined. */
-export function avoidTakenKey(state: DeliveryState, part: Part): SharedAlert | undefined {
-  const isTaken = streamsAtPager(state, part).some((it) => it.sharedAlert?.key === part.message.appNews?.alertKey);
-  return isTaken ? newAlert(part) : undefined;
+export function avoidTakenKey(state: DeliveryState, part: HeadMessage): SharedAlert | undefined {
+  const isTaken = listStreamsAtPager(state, part).some((it) => it.sharedAlert?.key === part.message.appUpdate?.alertKey);
+  return isTaken ? newUnsharedAlert(part) : undefined;
 }
 
-function waitsToResolve({ queue, front }: StreamState, { after }: AppChange): boolean {
-  const end = queue[0]?.appNews;
-  if (end?.mayHaveMoved !== true || front.leftMs > 0) return false;
-  return end.harm === after.failure?.harm && end.listed.some((it) => it.bundle === after.identity.bundle);
+function waitsToResolve({ queue, head }: StreamState, { after }: AppChange): boolean {
+  const resolve = queue[0]?.appUpdate;
+  if (resolve?.mayHaveMoved !== true || head.sentMs > 0) return false;
+  return resolve.harm === after.failure?.harm && resolve.listed.some((it) => it.bundle === after.identity.bundle);
 }
 
 /** True if the stream's alert is about the same app on the same clusters. */
 function hasAlertOpen({ apps }: StreamState, { after: { identity, failure } }: AppChange): boolean {
   return [...(apps?.records.values() ?? [])].some((record) => {
-    const open = record.identity.bundle === identity.bundle && isUnsettled(record) ? record.failure : undefined;
+    const open = record.identity.bundle === identity.bundle && isAppUnsettled(record) ? record.failure : undefined;
     if (open === undefined || open.harm !== failure?.harm || open.isEscalated === true) return false;
     return failure?.clusters?.every((it) => open.clusters?.includes(it)) === true;
   });

@@ -1,30 +1,36 @@
-import { type ToldApp, type ToldFailure, isUnsettled } from "../../delivery/stream/told-apps.ts";
-import { shortHash } from "../../fleet/short-hash.ts";
-import { factsOn } from "../../verdict/bundles/parts.ts";
-import { readStamp } from "../../verdict/bundles/stamp.ts";
-import { type AppPass, type Unit, nextRecord, placeOf, recordOf } from "./app-pass.ts";
-import { type RecordInStream, keepRecords } from "./app-records.ts";
-import { stampOf } from "./compared-app.ts";
+import { type ReportedAppRecord, type ReportedFailure, isAppUnsettled } from "../../delivery/stream/reported-apps.ts";
+import { toShortHash } from "../../fleet/short-hash.ts";
+import { getClusterFacts } from "../../verdict/bundles/parts.ts";
+import { parseBundleRevision } from "../../verdict/bundles/bundle-revision.ts";
+import {
+  type AppReportContext,
+  type AppInstance,
+  buildNextRecord,
+  getIdentityFields,
+  findAppRecord,
+} from "./app-report-context.ts";
+import { type RecordInStream, storeAppRecords } from "./app-records.ts";
+import { getContentFingerprint } from "./compared-app.ts";
 
 // A cluster gets another stage when its label or some Notification's targets change, and with the upgrade that first reads its
 // label. Nothing has happened to its apps then. So what the receiver knows moves to the new stage's record, without a message.
 
 /** Moves what the records of each bundle know to the units that have their clusters now. */
-export function moveRecords(units: ReadonlyMap<string, Unit>, whole: AppPass): void {
+export function moveRecords(instances: ReadonlyMap<string, AppInstance>, whole: AppReportContext): void {
   const { byKey } = whole.appRecords;
-  const unsure = new Set<string>();
+  const toCheck = new Set<string>();
   for (const [key, { record }] of byKey)
-    if (record.isGone !== true && (!units.has(key) || record.failure !== undefined)) unsure.add(record.identity.bundle);
-  for (const [key, { bundle }] of units)
-    if (byKey.get(key)?.record.isGone !== undefined || !byKey.has(key)) unsure.add(bundle.facts.name);
-  if (unsure.size === 0) return;
-  const unitsOf = Map.groupBy(units.values(), (it) => it.bundle.facts.name);
-  const recordsOf = Map.groupBy(byKey, ([, it]) => it.record.identity.bundle);
-  for (const name of unsure) {
-    const own = unitsOf.get(name) ?? [];
-    const told = (recordsOf.get(name) ?? []).filter(([, it]) => it.record.isGone !== true);
-    const formers = told.map(([key, it]) => ({ ...it, key, unit: units.get(key) }));
-    if (own.length > 0 && formers.length > 0) moveWithin(own, formers, whole);
+    if (record.isGone !== true && (!instances.has(key) || record.failure !== undefined)) toCheck.add(record.identity.bundle);
+  for (const [key, { bundle }] of instances)
+    if (byKey.get(key)?.record.isGone !== undefined || !byKey.has(key)) toCheck.add(bundle.facts.name);
+  if (toCheck.size === 0) return;
+  const instancesByBundle = Map.groupBy(instances.values(), (it) => it.bundle.facts.name);
+  const recordsByBundle = Map.groupBy(byKey, ([, it]) => it.record.identity.bundle);
+  for (const name of toCheck) {
+    const own = instancesByBundle.get(name) ?? [];
+    const reported = (recordsByBundle.get(name) ?? []).filter(([, it]) => it.record.isGone !== true);
+    const previousRecords = reported.map(([key, it]) => ({ ...it, key, instance: instances.get(key) }));
+    if (own.length > 0 && previousRecords.length > 0) moveBundleRecords(own, previousRecords, whole);
   }
 }
 
@@ -32,111 +38,129 @@ export function moveRecords(units: ReadonlyMap<string, Unit>, whole: AppPass): v
  * Gives a new bundle an empty record in each of its stages. Otherwise, once its first stages are reported, a slower one would look
  * like a cluster with a new label, and would take over their record without a message.
  */
-export function reserveRecords(units: ReadonlyMap<string, Unit>, { appRecords, stream, alarm }: AppPass): void {
-  const unrecorded = [...units.values()].filter((it) => it.bundle.isOnTarget && (recordOf(it)?.record.isGone ?? !recordOf(it)));
+export function reserveRecords(
+  instances: ReadonlyMap<string, AppInstance>,
+  { appRecords, stream, timer }: AppReportContext,
+): void {
+  const unrecorded = [...instances.values()].filter(
+    (it) => it.bundle.isOnTarget && (findAppRecord(it)?.record.isGone ?? !findAppRecord(it)),
+  );
   const divided = [...Map.groupBy(unrecorded, (it) => it.bundle.facts.name).values()].filter((it) => it.length > 1).flat();
-  keepRecords(appRecords, { records: divided.map((it) => nextRecord(recordOf(it), placeOf(it))), into: stream }, alarm.now);
+  storeAppRecords(
+    appRecords,
+    { records: divided.map((it) => buildNextRecord(findAppRecord(it), getIdentityFields(it))), into: stream },
+    timer.now,
+  );
 }
 
-interface Former extends RecordInStream {
+interface PreviousRecord extends RecordInStream {
   readonly key: string;
   /** undefined if the bundle is no longer in the record's stage. */
-  readonly unit: Unit | undefined;
+  readonly instance: AppInstance | undefined;
 }
 
 /** The same for one bundle. */
-function moveWithin(units: readonly Unit[], formers: readonly Former[], whole: AppPass): void {
-  const { appRecords, alarm, rollout } = whole;
-  const keep = (record: ToldApp, { stream }: RecordInStream) =>
-    keepRecords(appRecords, { records: [record], into: stream }, alarm.now);
-  const fresh = units.filter((unit) => formers.every((it) => it.unit !== unit));
+function moveBundleRecords(
+  instances: readonly AppInstance[],
+  previousRecords: readonly PreviousRecord[],
+  whole: AppReportContext,
+): void {
+  const { appRecords, timer, rollout } = whole;
+  const store = (record: ReportedAppRecord, { stream }: RecordInStream) =>
+    storeAppRecords(appRecords, { records: [record], into: stream }, timer.now);
+  const newInstances = instances.filter((instance) => previousRecords.every((it) => it.instance !== instance));
   // A stage that still has clusters was not renamed: a commit may have taken the bundle from it. But an app that gets a stage of
   // its own, as when its sibling comes, leaves the stages of all its clusters.
-  const hasOwnStage = fresh.some((it) => placeOf(it).identity.stage !== undefined);
-  const isRenamed = ({ unit, record: { clusterStage } }: Former) =>
-    clusterStage === undefined || (unit === undefined && (hasOwnStage || rollout.stages?.hasCluster(clusterStage) !== true));
-  const renamed = fresh.length === 0 ? [] : formers.filter(isRenamed);
-  for (const unit of fresh) {
-    const record = firstRecord(unit, { former: renamed[0]?.record, siblings: formers, fresh });
-    keep(record, renamed[0] ?? { record, stream: whole.stream });
+  const hasOwnStage = newInstances.some((it) => getIdentityFields(it).identity.stage !== undefined);
+  const isRenamed = ({ instance, record: { clusterStage } }: PreviousRecord) =>
+    clusterStage === undefined || (instance === undefined && (hasOwnStage || rollout.stages?.hasCluster(clusterStage) !== true));
+  const renamed = newInstances.length === 0 ? [] : previousRecords.filter(isRenamed);
+  for (const instance of newInstances) {
+    const record = buildFirstRecord(instance, { previous: renamed[0]?.record, siblings: previousRecords, newInstances });
+    store(record, renamed[0] ?? { record, stream: whole.stream });
   }
-  for (const former of formers) {
-    const failure = handOver(former, { units, keep });
-    const { record } = appRecords.byKey.get(former.key) ?? former;
+  for (const previous of previousRecords) {
+    const failure = transferFailure(previous, { instances, store });
+    const { record } = appRecords.byKey.get(previous.key) ?? previous;
     const isReplaced =
-      former.unit === undefined && renamed.includes(former) && (failure === undefined || failure.isUnreported === true);
+      previous.instance === undefined && renamed.includes(previous) && (failure === undefined || failure.isUnreported === true);
     const { identity, clusterStage } = record;
-    if (isReplaced) keep({ identity, clusterStage, serial: record.serial + 1, landings: [], isGone: true }, former);
-    else if (failure !== former.record.failure) keep({ ...record, failure, serial: record.serial + 1 }, former);
+    if (isReplaced) store({ identity, clusterStage, serial: record.serial + 1, landings: [], isGone: true }, previous);
+    else if (failure !== previous.record.failure) store({ ...record, failure, serial: record.serial + 1 }, previous);
   }
 }
 
-interface Inheritance {
+interface RecordSources {
   /** The record of the stage that the unit's clusters had before, if there is one. */
-  readonly former: ToldApp | undefined;
-  readonly siblings: readonly Former[];
-  readonly fresh: readonly Unit[];
+  readonly previous: ReportedAppRecord | undefined;
+  readonly siblings: readonly PreviousRecord[];
+  readonly newInstances: readonly AppInstance[];
 }
 
-function firstRecord(unit: Unit, { former, siblings, fresh }: Inheritance): ToldApp {
-  const { facts, isChanged, isApplied } = unit.bundle;
-  const [cluster] = unit.bundle.clusters();
-  const told = former === undefined ? siblings.map((it) => it.record) : [former];
-  const isTold = told.some((it) => it.ran?.revision === facts.revision) && (former !== undefined || !isChanged || isApplied);
-  const ran = isTold ? facts : former?.ran && cluster && factsOn(former.ran, cluster);
+function buildFirstRecord(instance: AppInstance, { previous, siblings, newInstances }: RecordSources): ReportedAppRecord {
+  const { facts, isChanged, isApplied } = instance.bundle;
+  const [cluster] = instance.bundle.clusters();
+  const reported = previous === undefined ? siblings.map((it) => it.record) : [previous];
+  const isReported =
+    reported.some((it) => it.ran?.revision === facts.revision) && (previous !== undefined || !isChanged || isApplied);
+  const ran = isReported ? facts : previous?.ran && cluster && getClusterFacts(previous.ran, cluster);
   // A message that says "on the way", or a warning, needs an end from at least one unit.
-  const isHeir = (isConcerned: (it: Unit) => boolean) => (fresh.some(isConcerned) ? isConcerned(unit) : unit === fresh[0]);
-  return nextRecord(recordOf(unit), {
-    ...placeOf(unit),
+  const shouldInherit = (isAffected: (it: AppInstance) => boolean) =>
+    newInstances.some(isAffected) ? isAffected(instance) : instance === newInstances[0];
+  return buildNextRecord(findAppRecord(instance), {
+    ...getIdentityFields(instance),
     ran,
-    landings: isTold || former !== undefined ? (told[0]?.landings ?? []) : [],
-    underWay: isHeir((it) => it.bundle.changedBy !== "") ? former?.underWay : undefined,
-    warning: isHeir((it) => it.bundle.trouble !== undefined) ? former?.warning : undefined,
+    landings: isReported || previous !== undefined ? (reported[0]?.landings ?? []) : [],
+    underWay: shouldInherit((it) => it.bundle.changedBy !== "") ? previous?.underWay : undefined,
+    warning: shouldInherit((it) => it.bundle.problem !== undefined) ? previous?.warning : undefined,
   });
 }
 
-interface Heirs {
-  readonly units: readonly Unit[];
-  readonly keep: (record: ToldApp, place: RecordInStream) => void;
+interface TransferTargets {
+  readonly instances: readonly AppInstance[];
+  readonly store: (record: ReportedAppRecord, source: RecordInStream) => void;
 }
 
 /** Gives an open failure to the other units that have its clusters, in the stream of its alert. Returns what is left of it. */
-function handOver(former: Former, { units, keep }: Heirs): ToldFailure | undefined {
-  const { failure } = former.record;
+function transferFailure(previous: PreviousRecord, { instances, store }: TransferTargets): ReportedFailure | undefined {
+  const { failure } = previous.record;
   if (failure === undefined) return undefined;
-  const successors = successorsOf(former, units).filter(({ unit }) => {
+  const successors = findSuccessors(previous, instances).filter(({ unit: instance }) => {
     // A unit that has an alert under another key keeps that one.
-    const own = recordOf(unit);
-    return own !== undefined && (own.stream === former.stream || !isUnsettled(own.record));
+    const own = findAppRecord(instance);
+    return own !== undefined && (own.stream === previous.stream || !isAppUnsettled(own.record));
   });
-  for (const { unit, clusters } of successors) {
-    const { record } = recordOf(unit) ?? former;
+  for (const { unit: instance, clusters } of successors) {
+    const { record } = findAppRecord(instance) ?? previous;
     const isReported = record.failure !== undefined && record.failure.isUnreported !== true;
-    const stamp = readStamp(failure.stamp).revision === unit.bundle.facts.revision ? stampOf(unit.bundle) : failure.stamp;
-    const taken = isReported ? record.failure : { ...failure, stamp, clusters };
-    keep({ ...record, failure: taken, serial: record.serial + 1 }, former);
+    const fingerprint =
+      parseBundleRevision(failure.stamp).revision === instance.bundle.facts.revision
+        ? getContentFingerprint(instance.bundle)
+        : failure.stamp;
+    const taken = isReported ? record.failure : { ...failure, stamp: fingerprint, clusters };
+    store({ ...record, failure: taken, serial: record.serial + 1 }, previous);
   }
   if (successors.length === 0) return failure;
   const given = new Set(successors.flatMap((it) => it.clusters ?? []));
-  const left = failure.clusters?.filter((it) => !given.has(it));
-  if (former.unit === undefined || left?.length === 0) return undefined;
-  return left === undefined ? failure : { ...failure, clusters: left };
+  const remaining = failure.clusters?.filter((it) => !given.has(it));
+  if (previous.instance === undefined || remaining?.length === 0) return undefined;
+  return remaining === undefined ? failure : { ...failure, clusters: remaining };
 }
 
-function successorsOf({ record: { failure }, unit: own }: Former, units: readonly Unit[]) {
-  const others = units.filter((it) => it !== own);
+function findSuccessors({ record: { failure }, instance: own }: PreviousRecord, instances: readonly AppInstance[]) {
+  const others = instances.filter((it) => it !== own);
   const failed = failure?.clusters;
   if (failed === undefined) {
     // Such a failure counts for all clusters of its unit, so it moves only if that unit is gone.
-    const ill = others.filter((it) => it.bundle.phase !== "ready");
-    const successors = own === undefined ? (ill.length > 0 ? ill : others.slice(0, 1)) : [];
-    return successors.map((unit) => ({ unit, clusters: undefined }));
+    const unhealthy = others.filter((it) => it.bundle.phase !== "ready");
+    const successors = own === undefined ? (unhealthy.length > 0 ? unhealthy : others.slice(0, 1)) : [];
+    return successors.map((instance) => ({ unit: instance, clusters: undefined }));
   }
-  const failedOn = (unit: Unit) =>
-    unit.bundle
+  const failedOn = (instance: AppInstance) =>
+    instance.bundle
       .clusters()
-      .map((it) => shortHash(it.key))
+      .map((it) => toShortHash(it.key))
       .filter((it) => failed.includes(it));
   if (others.length === 0 || (own !== undefined && failedOn(own).length === failed.length)) return [];
-  return others.map((unit) => ({ unit, clusters: failedOn(unit) })).filter((it) => it.clusters.length > 0);
+  return others.map((instance) => ({ unit: instance, clusters: failedOn(instance) })).filter((it) => it.clusters.length > 0);
 }

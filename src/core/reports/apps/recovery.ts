@@ -1,32 +1,34 @@
 import type { Entry } from "../../pull-requests/entry.ts";
-import { isOpen, nameOf } from "../../pull-requests/ledger.ts";
-import { numberPrefixOf } from "../changes/pull-request-news.ts";
-import type { AppChange, AppPass } from "./app-pass.ts";
-import { type ComparedApp, differenceSince, hashVersions } from "./compared-app.ts";
+import { isEntryOpen, formatEntryName } from "../../pull-requests/ledger.ts";
+import { getNumberPrefix } from "../changes/pull-request-updates.ts";
+import type { AppChange, AppReportContext } from "./app-report-context.ts";
+import { type ComparedApp, compareContentWith, hashVersions } from "./compared-app.ts";
 
 /** True if a commit has replaced the content that the app's failure or warning was about. A forced sync replaces nothing. */
-export function isProblemReplaced({ bundle, told }: ComparedApp, { isForced }: AppPass): boolean {
-  return !isForced && differenceSince((told?.failure ?? told?.warning)?.stamp ?? "", bundle) !== "none";
+export function isProblemReplaced({ bundle, reported }: ComparedApp, { isForced }: AppReportContext): boolean {
+  return !isForced && compareContentWith((reported?.failure ?? reported?.warning)?.stamp ?? "", bundle) !== "none";
 }
 
 /**
  * Adds what ended a failure or a warning: the changes that were reverted, and whether the app is back on its former version.
  * It also removes the culprits from the changes to cite, because below a success they would read as the fix.
  */
-export function explainRecovery(change: AppChange, compared: ComparedApp, pass: AppPass): AppChange {
-  const { bundle, health, told, isNew } = compared;
-  const { rollout, stream, appRecords } = pass;
-  const entries = change.entries.filter(({ state }) => change.event !== "AppRecovered" || state.word !== "failed");
-  if (!isProblemReplaced(compared, pass)) return { ...change, entries };
+export function explainRecovery(change: AppChange, compared: ComparedApp, context: AppReportContext): AppChange {
+  const { bundle, health, reported, isNew } = compared;
+  const { rollout, stream, appRecords } = context;
+  const entries = change.entries.filter(({ state }) => change.event !== "AppRecovered" || state.status !== "failed");
+  if (!isProblemReplaced(compared, context)) return { ...change, entries };
   // Until the git host has listed Fleet's commit, a reverted change looks as if it were still there.
-  const mayBeUndone = ({ state }: Entry) => stream.ledger.commit !== rollout.key.commit && isOpen(state) && state.hasFailed;
-  const reverted = pass
-    .entriesOf(bundle.facts.name)
-    .filter(({ state }) => state.word === "reverted" && state.hasFailed === true)
-    .filter(({ state }) => state.isUnderWay === true || state.ms >= rollout.startedMs)
-    .map((it) => nameOf(it, numberPrefixOf(appRecords.rule)));
+  const mayBeUndone = ({ state }: Entry) => stream.ledger.commit !== rollout.key.commit && isEntryOpen(state) && state.hasFailed;
+  const reverted = context
+    .getEntries(bundle.facts.name)
+    .filter(({ state }) => state.status === "reverted" && state.hasFailed === true)
+    .filter(({ state }) => state.isRevertPending === true || state.ms >= rollout.startedMs)
+    .map((it) => formatEntryName(it, getNumberPrefix(appRecords.rule)));
   const isBack = !isNew && health.kind === "ready";
-  const hadOtherVersion = ![undefined, hashVersions(bundle, pass)].includes((told?.failure ?? told?.warning)?.versions);
+  const hadOtherVersion = ![undefined, hashVersions(bundle, context)].includes(
+    (reported?.failure ?? reported?.warning)?.versions,
+  );
   return {
     ...change,
     entries: entries.filter((it) => mayBeUndone(it) !== true),

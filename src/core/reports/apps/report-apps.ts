@@ -1,114 +1,137 @@
-import { appsOn } from "../../app/apps-on.ts";
-import { findingChanges } from "../../app/changes.ts";
-import { healthOf } from "../../app/health.ts";
+import { createAppResolver } from "../../app/app-resolver.ts";
+import { createChangeFinder } from "../../app/changes.ts";
+import { computeAppHealth } from "../../app/health.ts";
 import { isNewGitRepo } from "../commits/decide.ts";
-import { withGitDeadline } from "../git-deadline.ts";
-import type { Pass } from "../pass.ts";
-import { orderOf } from "../commits/rollback.ts";
-import { followGitRepo } from "../../delivery/stream/attachment.ts";
+import { addGitDeadline } from "../git-deadline.ts";
+import type { ReportContext } from "../context.ts";
+import { createCommitOrder } from "../commits/rollback.ts";
+import { attachGitRepo } from "../../delivery/stream/attachment.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
-import { assumeTold } from "../../delivery/stream/received.ts";
+import { assumeReported } from "../../delivery/stream/received.ts";
 import { type DeliveryState, markUnsaved } from "../../delivery/stream/state.ts";
-import { identityOf } from "../../delivery/stream/stream.ts";
-import { lacksPage } from "../../delivery/stream/alerted.ts";
+import { buildStreamIdentity } from "../../delivery/stream/stream.ts";
+import { needsToPage } from "../../delivery/stream/alerted-receivers.ts";
 import {
-  type ToldApp,
-  asksForApps,
-  asksOnlyForApps,
-  noApps,
-  noteAppWaits,
-  putApps,
-  recordApps,
-  recordKeyOf,
-} from "../../delivery/stream/told-apps.ts";
-import { admit } from "../../git/admit.ts";
-import { composeNews } from "../../message/compose-news.ts";
+  type ReportedAppRecord,
+  hasAppEvents,
+  hasOnlyAppEvents,
+  emptyReportedApps,
+  setAppWaits,
+  putAppRecords,
+  setReportedApps,
+  getAppRecordKey,
+} from "../../delivery/stream/reported-apps.ts";
+import { admitCommit } from "../../git/admit.ts";
+import { composeEventMessage } from "../../message/compose-event.ts";
 import type { Message } from "../../message/message.ts";
-import { idOf } from "../../pull-requests/ledger.ts";
-import { Alarm } from "../../verdict/alarm.ts";
+import { getEntryId } from "../../pull-requests/ledger.ts";
+import { WakeTimer } from "../../verdict/wake-timer.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
-import { takeRule } from "../events/news.ts";
-import { changeOfApp, expectedOfApp, isEcho, refreshedRecord } from "./app-change.ts";
-import { lacksLandings } from "./app-message.ts";
-import { type AppChange, type AppPass, type Unit, nextRecord, placeOf, recordOf } from "./app-pass.ts";
-import { removalOfApp } from "./app-removal.ts";
-import { Gathering, batchesOf } from "./batches.ts";
-import { changeOfGitRepo } from "./git-repo-failure.ts";
-import { appRecordsOf, appStreamRule, keepRecords, closeFinishedAppStreams, unsettledIn } from "./app-records.ts";
-import { isNewsTo, tell, unreportedRecord } from "./tell.ts";
-import { unitsOf } from "./stage-passes.ts";
+import { applyStreamRule } from "../events/report-event.ts";
+import { detectAppChange, listExpectedChanges, isSideEffect, refreshAppRecord } from "./app-change.ts";
+import { areLandingsPending } from "./app-message.ts";
+import {
+  type AppChange,
+  type AppReportContext,
+  type AppInstance,
+  buildNextRecord,
+  getIdentityFields,
+  findAppRecord,
+} from "./app-report-context.ts";
+import { detectAppRemoval } from "./app-removal.ts";
+import { BatchWindow, groupIntoBatches } from "./batches.ts";
+import { detectGitRepoChange } from "./git-repo-failure.ts";
+import {
+  collectAppRecords,
+  toAppStreamRule,
+  storeAppRecords,
+  closeFinishedAppStreams,
+  listUnsettledRecords,
+} from "./app-records.ts";
+import { mayReportChange, queueBatch, buildUnreportedRecord } from "./queue-batch.ts";
+import { collectAppInstances } from "./stage-contexts.ts";
 import { moveRecords, reserveRecords } from "./moved-records.ts";
-import { withAlikeFailures } from "./failing-alike.ts";
-import type { FollowedStream } from "../commits/consider.ts";
-import { unknownCommit } from "../../verdict/blanks.ts";
-import { withoutExpectedIfMoved } from "./moved-alerts.ts";
-import { showOutlook } from "./outlook.ts";
+import { addSimilarFailures } from "./similar-failures.ts";
+import type { ReconciledStream } from "../commits/reconcile-stream.ts";
+import { unknownCommit } from "../../verdict/empty-values.ts";
+import { dropExpectedIfMoved } from "./moved-alerts.ts";
+import { publishExpectedUpdates } from "./expected-updates.ts";
 import { awaitsVerdicts } from "./sibling-wait.ts";
 
 /*
  * The events about apps. Each pass compares the verdict on every bundle with the record of what the receiver knows:
  *
- * 1. stage-passes.ts divides each bundle by the stages of its clusters, and moved-records.ts follows a stage that is renamed.
+ * 1. stage-contexts.ts divides each bundle by the stages of its clusters, and moved-records.ts follows a stage that is renamed.
  * 2. app-change.ts, app-removal.ts and git-repo-failure.ts find what has happened to each app. alert-change.ts has the table for alerts.
  * 3. batches.ts joins the changes of one cause, and lets them wait a moment for each other.
- * 4. tell.ts asks the rule, chooses the stream, and queues the message together with the new records.
- * 5. outlook.ts and sibling-wait.ts let that message meet those of other streams that have its cause.
+ * 4. queue-batch.ts asks the rule, chooses the stream, and queues the message together with the new records.
+ * 5. expected-updates.ts and sibling-wait.ts let that message meet those of other streams that have its cause.
  *
  * The order and the ledger come from the GitRepo's own stream, so they need no further request to the host.
  */
 
-interface Judged {
+interface EvaluatedStream {
   /** The GitRepo's own stream. */
-  readonly followed: FollowedStream;
+  readonly followed: ReconciledStream;
   readonly rollout: Rollout;
 }
 
 /** Costs O(the target's bundles). */
 export function reportApps(
   state: DeliveryState,
-  { followed, rollout }: Judged,
+  { followed, rollout }: EvaluatedStream,
   now: number,
 ): { wakeAtMs: number; effects: DeliveryEffect[] } {
-  const { stream, rule, knowledge } = followed;
+  const { stream, rule, graph } = followed;
   const { targetBundles, gitRepo } = rollout;
-  if (stream.apps !== undefined && !asksForApps(rule)) recordApps(stream, undefined);
-  if (stream.repo !== gitRepo.repo || targetBundles === undefined || !asksForApps(rule))
+  if (stream.apps !== undefined && !hasAppEvents(rule)) setReportedApps(stream, undefined);
+  if (stream.repo !== gitRepo.repo || targetBundles === undefined || !hasAppEvents(rule))
     return { wakeAtMs: Infinity, effects: [] };
-  const appRecords = appRecordsOf(state, { rule, identity: identityOf(rule, gitRepo, "") });
+  const appRecords = collectAppRecords(state, { rule, identity: buildStreamIdentity(rule, gitRepo, "") });
   for (const appStream of appRecords.appStreams) {
-    if (appStream.gitRepoUid !== gitRepo.uid) followGitRepo(appStream, gitRepo);
-    takeRule(state, { stream: appStream, rule: appStreamRule(rule) }, now);
-    if (lacksPage(appStream, rule))
-      keepRecords(appRecords, { records: unsettledIn(appRecords, appStream).map(asUnreported) }, now);
+    if (appStream.gitRepoUid !== gitRepo.uid) attachGitRepo(appStream, gitRepo);
+    applyStreamRule(state, { stream: appStream, rule: toAppStreamRule(rule) }, now);
+    if (needsToPage(appStream, rule))
+      storeAppRecords(appRecords, { records: listUnsettledRecords(appRecords, appStream).map(markUnreported) }, now);
   }
-  const alarm = new Alarm(now);
-  const gathering = new Gathering(stream, alarm);
-  const isFirstPass = stream.apps === undefined;
-  const isAdmitted = admitCommit({ ...followed, rollout }, { gathering, alarm });
-  const finding = {
-    identityOf: appsOn(rollout, stream.ledger).identityOf,
-    entriesOf: findingChanges(stream.ledger, targetBundles),
+  const timer = new WakeTimer(now);
+  const batchWindow = new BatchWindow(stream, timer);
+  const isFirstEvaluation = stream.apps === undefined;
+  const isAdmitted = advanceAppsCommit({ ...followed, rollout }, { batchWindow, timer });
+  const lookups = {
+    getIdentity: createAppResolver(rollout, stream.ledger).getIdentity,
+    getEntries: createChangeFinder(stream.ledger, targetBundles),
     clusterStage: "",
     ledger: () => stream.ledger,
-    bundleOf: (key: string) => targetBundles.byName.get(key),
+    getBundle: (key: string) => targetBundles.byName.get(key),
   };
   const isForced = isAdmitted && stream.apps?.forceSyncGeneration !== rollout.key.forceSyncGeneration;
-  const pass: AppPass = { appRecords, stream, rollout, targetBundles, knowledge, alarm, isAdmitted, isForced, ...finding };
-  const units = unitsOf(pass);
-  moveRecords(units, pass);
-  if (isFirstPass) beginRecords(units, pass);
-  reserveRecords(units, pass);
-  const effects = tellChanges({ units, pass }, gathering);
-  closeFinishedAppStreams(appRecordsOf(state, appRecords), alarm);
-  noteAppWaits(stream, gathering.waits);
+  const context: AppReportContext = {
+    appRecords,
+    stream,
+    rollout,
+    targetBundles,
+    graph,
+    timer,
+    isAdmitted,
+    isForced,
+    ...lookups,
+  };
+  const instances = collectAppInstances(context);
+  moveRecords(instances, context);
+  if (isFirstEvaluation) initializeRecords(instances, context);
+  reserveRecords(instances, context);
+  const effects = reportChanges({ instances, context }, batchWindow);
+  closeFinishedAppStreams(collectAppRecords(state, appRecords), timer);
+  setAppWaits(stream, batchWindow.waits);
   // The ledger may forget its landings only once no news waits for them.
-  const version = gathering.waits.size === 0 ? stream.ledger.version : stream.toldVersion;
-  const isBehind = stream.acknowledged?.commit !== rollout.key.commit || stream.toldVersion !== version;
-  if (isAdmitted && isBehind && asksOnlyForApps(rule)) assumeTold(stream, { commit: rollout.key.commit, version });
-  return { wakeAtMs: alarm.nextMs, effects };
+  const version = batchWindow.waits.size === 0 ? stream.ledger.version : stream.reportedVersion;
+  const isBehind = stream.acknowledged?.commit !== rollout.key.commit || stream.reportedVersion !== version;
+  if (isAdmitted && isBehind && hasOnlyAppEvents(rule)) assumeReported(stream, { commit: rollout.key.commit, version });
+  return { wakeAtMs: timer.nextMs, effects };
 }
 
-function asUnreported(record: ToldApp): ToldApp {
+function markUnreported(record: ReportedAppRecord): ReportedAppRecord {
   return { ...record, failure: record.failure && { ...record.failure, isUnreported: true } };
 }
 
@@ -116,24 +139,24 @@ function asUnreported(record: ToldApp): ToldApp {
  * Sets `stream.apps.commit` to Fleet's commit, unless that commit may be out of order (core/git/admit.ts). Returns true if the
  * two are equal afterwards.
  */
-function admitCommit(
-  { stream, rule, rollout, knowledge }: FollowedStream & Pass,
-  { gathering, alarm }: { gathering: Gathering; alarm: Alarm },
+function advanceAppsCommit(
+  { stream, rule, rollout, graph }: ReconciledStream & ReportContext,
+  { batchWindow, timer }: { batchWindow: BatchWindow; timer: WakeTimer },
 ): boolean {
-  const { apps = noApps, guessed, journal } = stream;
+  const { apps = emptyReportedApps, guessed, journal } = stream;
   const { commit, forceSyncGeneration } = rollout.key;
   if (commit === unknownCommit || commit === apps.commit) return commit !== unknownCommit;
   const awaitsGitSinceMs = Math.min(stream.awaitsGitSinceMs, stream.appWaits?.get("order") ?? Infinity);
-  const known = withGitDeadline(knowledge, { stream: { guessed, awaitsGitSinceMs }, rule }, alarm.now);
-  const relation = orderOf({ rule, rollout, journal }, known);
+  const known = addGitDeadline(graph, { stream: { guessed, awaitsGitSinceMs }, rule }, timer.now);
+  const relation = createCommitOrder({ rule, rollout, journal }, known);
   const seen = apps.commit === "" ? [] : [{ epoch: 0, commit: apps.commit }];
-  const admission = admit({ seen, candidate: { commit, wanted: rollout.wanted } }, (base) => relation(base, commit));
+  const admission = admitCommit({ seen, candidate: { commit, wanted: rollout.wanted } }, (base) => relation(base, commit));
   if (admission.kind === "awaitGit") {
-    gathering.sinceMs("order");
-    alarm.passed(known.deadlineMs);
+    batchWindow.markWaiting("order");
+    timer.hasPassed(known.deadlineMs);
   }
   if (admission.kind !== "admit") return false;
-  recordApps(stream, {
+  setReportedApps(stream, {
     ...apps,
     commit,
     forceSyncGeneration,
@@ -146,64 +169,74 @@ function admitCommit(
  * Records the apps that run at first sight, so that they are not reported as deployed, unless the GitRepo is new. A failure is
  * still reported, and so is a change that is on its way.
  */
-function beginRecords(units: ReadonlyMap<string, Unit>, { appRecords, stream, rollout, alarm: { now } }: AppPass): void {
-  const found = isNewGitRepo(rollout, appRecords.rule, now) ? [] : [...units.values()];
-  const records = found.flatMap((unit) => {
-    const { bundle, pass } = unit;
+function initializeRecords(
+  instances: ReadonlyMap<string, AppInstance>,
+  { appRecords, stream, rollout, timer: { now } }: AppReportContext,
+): void {
+  const found = isNewGitRepo(rollout, appRecords.rule, now) ? [] : [...instances.values()];
+  const records = found.flatMap((instance) => {
+    const { bundle, context } = instance;
     const { facts, isOnTarget, isChanged, isApplied } = bundle;
-    const before = recordOf(unit);
-    const isUnderWay = isChanged && !isApplied && healthOf(bundle, pass.rollout).kind !== "failed";
+    const before = findAppRecord(instance);
+    const isUnderWay = isChanged && !isApplied && computeAppHealth(bundle, context.rollout).kind !== "failed";
     if (!isOnTarget || isUnderWay || (before !== undefined && before.record.isGone !== true)) return [];
-    return nextRecord(before, { ...placeOf(unit), ran: facts, landings: pass.entriesOf(facts.name).map(idOf) });
+    return buildNextRecord(before, {
+      ...getIdentityFields(instance),
+      ran: facts,
+      landings: context.getEntries(facts.name).map(getEntryId),
+    });
   });
-  putApps(stream, []);
-  keepRecords(appRecords, { records, into: stream }, now);
+  putAppRecords(stream, []);
+  storeAppRecords(appRecords, { records, into: stream }, now);
   // After a restart without the records, the apps of a new GitRepo would look old.
   markUnsaved(appRecords.state, stream, { isUrgent: true, now });
 }
 
-function tellChanges(
-  { units, pass }: { units: ReadonlyMap<string, Unit>; pass: AppPass },
-  gathering: Gathering,
+function reportChanges(
+  { instances, context }: { instances: ReadonlyMap<string, AppInstance>; context: AppReportContext },
+  batchWindow: BatchWindow,
 ): DeliveryEffect[] {
-  const { appRecords, alarm } = pass;
-  const all = [...units.values()];
-  keepRecords(appRecords, { records: all.flatMap((it) => refreshedRecord(it.bundle, it.pass) ?? []) }, alarm.now);
-  const ofUnits = new Map(all.map((it) => [it, changeOfApp(it.bundle, it.pass)]));
-  const removals = [...appRecords.byKey].map(([key, it]) => (units.has(key) ? undefined : removalOfApp(it, pass)));
-  const found = [...ofUnits.values(), ...removals, changeOfGitRepo(pass)].filter((it) => it !== undefined);
-  const isNews = (it: AppChange) => isNewsTo(appRecords.rule, it) && !isEcho(it);
-  const { due = [], others = [] } = Object.groupBy(found, (it) => (isNews(it) ? "due" : "others"));
-  keepRecords(appRecords, { records: others.flatMap(unreportedRecord) }, alarm.now);
-  const news = withAlikeFailures(due, { units, whole: pass, isNews });
-  showOutlook(pass, { units: all, news, isNews });
-  if (news.length === 0) return [];
-  const changed = new Set(news.map((it) => recordKeyOf(it.after)));
-  const expected = [...units].flatMap(([key, it]) =>
-    ofUnits.get(it) || changed.has(key) ? [] : expectedOfApp(it.bundle, it.pass),
+  const { appRecords, timer } = context;
+  const all = [...instances.values()];
+  storeAppRecords(appRecords, { records: all.flatMap((it) => refreshAppRecord(it.bundle, it.context) ?? []) }, timer.now);
+  const changeByInstance = new Map(all.map((it) => [it, detectAppChange(it.bundle, it.context)]));
+  const removals = [...appRecords.byKey].map(([key, it]) => (instances.has(key) ? undefined : detectAppRemoval(it, context)));
+  const found = [...changeByInstance.values(), ...removals, detectGitRepoChange(context)].filter((it) => it !== undefined);
+  const isReportable = (it: AppChange) => mayReportChange(appRecords.rule, it) && !isSideEffect(it);
+  const { due = [], others = [] } = Object.groupBy(found, (it) => (isReportable(it) ? "due" : "others"));
+  storeAppRecords(appRecords, { records: others.flatMap(buildUnreportedRecord) }, timer.now);
+  const updates = addSimilarFailures(due, { instances, whole: context, isReportable });
+  publishExpectedUpdates(context, { instances: all, updates, isReportable });
+  if (updates.length === 0) return [];
+  const changed = new Set(updates.map((it) => getAppRecordKey(it.after)));
+  const expected = [...instances].flatMap(([key, it]) =>
+    changeByInstance.get(it) || changed.has(key) ? [] : listExpectedChanges(it.bundle, it.context),
   );
-  const base = baseMessage(pass);
-  const batches = batchesOf([...news, ...expected.filter(isNews)]).map((it) => withoutExpectedIfMoved(it, pass));
+  const base = buildBaseMessage(context);
+  const batches = groupIntoBatches([...updates, ...expected.filter(isReportable)]).map((it) => dropExpectedIfMoved(it, context));
   const effects = batches.flatMap((batch) => {
-    if (!gathering.isDue(batch, { lacksDetails: lacksLandings(batch.changes, pass) }) || awaitsVerdicts(batch, pass, gathering))
+    if (
+      !batchWindow.isDue(batch, { awaitsDetails: areLandingsPending(batch.changes, context) }) ||
+      awaitsVerdicts(batch, context, batchWindow)
+    )
       return [];
     // The commit that a message names is stored with it, for the order after a restart.
-    markUnsaved(appRecords.state, pass.stream, { isUrgent: false, now: alarm.now });
-    return tell(appRecords, { batch, base, pass, beganMs: gathering.beganMs(batch) }, alarm.now);
+    markUnsaved(appRecords.state, context.stream, { isUrgent: false, now: timer.now });
+    return queueBatch(appRecords, { batch, base, context, beganMs: batchWindow.getStartMs(batch) }, timer.now);
   });
-  const isUntold = ({ after, before }: AppChange) =>
-    appRecords.byKey.get(recordKeyOf(after))?.record.serial === before?.record.serial &&
+  const isUnreported = ({ after, before }: AppChange) =>
+    appRecords.byKey.get(getAppRecordKey(after))?.record.serial === before?.record.serial &&
     before?.record.failure?.isUnreported !== true;
-  showOutlook(pass, { units: all, news: news.filter(isUntold), isNews });
+  publishExpectedUpdates(context, { instances: all, updates: updates.filter(isUnreported), isReportable });
   return effects;
 }
 
-function baseMessage({ stream, rollout, alarm }: AppPass): Message {
-  const { commit, rolledBackFrom } = stream.apps ?? noApps;
+function buildBaseMessage({ stream, rollout, timer }: AppReportContext): Message {
+  const { commit, rolledBackFrom } = stream.apps ?? emptyReportedApps;
   const { gitRepo, target, key, startedMs } = rollout;
-  const message = composeNews(
+  const message = composeEventMessage(
     { event: "AppDeployed", target, gitRepo, key: { ...key, commit }, startedMs, failure: "" },
-    alarm.now,
+    timer.now,
   );
   return rolledBackFrom === "" ? message : { ...message, rolledBackFrom, previousCommit: rolledBackFrom, relation: "behind" };
 }

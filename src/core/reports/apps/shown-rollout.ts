@@ -1,66 +1,67 @@
 import { limits } from "../../limits.ts";
-import { reportedRollout } from "../../message/compose.ts";
+import { toMessageRollout } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
-import { withoutVersion } from "../../message/sentences/app-words.ts";
-import type { BundleChange, Changes } from "../../verdict/bundles/bundle-changes.ts";
+import { stripAppVersion } from "../../message/sentences/app-text.ts";
+import type { BundleChange, RolloutChanges } from "../../verdict/bundles/bundle-changes.ts";
 import type { ClusterCounts, Failure, Rollout } from "../../verdict/rollout.ts";
-import { mergedChange } from "../changes/on-cluster.ts";
-import type { AppChange, AppPass } from "./app-pass.ts";
-import { type Share, appsOfShares, sharesOf } from "./shares.ts";
-import { wholeGitRepo } from "../../verdict/blanks.ts";
+import { mergeBundleChanges } from "../changes/cluster-view.ts";
+import type { AppChange, AppReportContext } from "./app-report-context.ts";
+import { type StageChanges, nameAppsAcrossStages, groupChangesByStage } from "./stage-changes.ts";
+import { wholeGitRepo } from "../../verdict/empty-values.ts";
 
 /** The rollout as it would be if the GitRepo had only these apps, and only in these stages. */
-export function shownRollout(changes: readonly AppChange[], pass: AppPass): Pick<Message, "rollout" | "apps"> {
-  const { rollout } = pass;
+export function buildShownRollout(changes: readonly AppChange[], context: AppReportContext): Pick<Message, "rollout" | "apps"> {
+  const { rollout } = context;
   const [first] = changes as [AppChange];
   const { event, details, after } = first;
   const isWhole = after.identity.bundle === wholeGitRepo;
-  const shares = sharesOf(changes, pass);
+  const stages = groupChangesByStage(changes, context);
   // A failure or a wait is explained by the first app, and by its first cluster in any stage, as in a comment.
   const verdicts = changes
     .flatMap((it) => (it.after.identity.bundle === after.identity.bundle ? (it.verdict ?? []) : []))
-    .sort((one, other) => (firstUnready(one) < firstUnready(other) ? -1 : 1));
-  const counted = event === "AppFailed" && verdicts.length > 0 ? verdicts.map((it) => it.clusters) : countsByPass(shares);
-  const clusters = isWhole ? { ...rollout.clusters, failed: 0, failedNames: [] } : sumOf(counted);
-  const phase = shownPhase(changes);
-  const moved = mergedChanges(shares.map((it) => it.moved));
+    .sort((one, other) => (getFirstUnreadyCluster(one) < getFirstUnreadyCluster(other) ? -1 : 1));
+  const counted =
+    event === "AppFailed" && verdicts.length > 0 ? verdicts.map((it) => it.clusters) : countClustersByContext(stages);
+  const clusters = isWhole ? { ...rollout.clusters, failed: 0, failedNames: [] } : sumClusterCounts(counted);
+  const phase = getShownPhase(changes);
+  const bundleChanges = mergeChanges(stages.map((it) => it.bundleChanges));
   const { workloadUrl, causeId, waitingFor = [] } = verdicts[0] ?? {};
   const { workloadUrl: _workloadUrl, causeId: _causeId, ...whole } = rollout;
-  const reported = reportedRollout({
+  const reported = toMessageRollout({
     ...whole,
     phase,
     confirming: false,
-    changed: details?.isLater !== true && (event !== "AppRecovered" || moved.changedCount > 0),
+    changed: details?.isLater !== true && (event !== "AppRecovered" || bundleChanges.changedCount > 0),
     clusters,
-    failure: shownFailure(first, verdicts),
+    failure: buildShownFailure(first, verdicts),
     waitingFor,
-    bundles: isWhole ? rollout.bundles : new Set(shares.flatMap((it) => it.bundles)).size,
+    bundles: isWhole ? rollout.bundles : new Set(stages.flatMap((it) => it.bundles)).size,
     ...(workloadUrl !== undefined && { workloadUrl }),
     ...(causeId !== undefined && { causeId }),
   });
   if (isWhole) return { rollout: reported };
-  const named = appsOfShares(shares, { moved, pass });
+  const named = nameAppsAcrossStages(stages, { bundleChanges, context });
   // While some clusters still wait for the fix, the message must not say that the whole stage runs the fix's version.
-  const listed = event === "AppRecovered" && phase !== "ready" ? named.listed.map(withoutVersion) : named.listed;
+  const listed = event === "AppRecovered" && phase !== "ready" ? named.listed.map(stripAppVersion) : named.listed;
   const counts = rollout.bundles > 1 ? { ready: clusters.ready, total: clusters.total } : undefined;
-  return { rollout: { ...reported, changes: moved }, apps: { ...named, listed, counts } };
+  return { rollout: { ...reported, changes: bundleChanges }, apps: { ...named, listed, counts } };
 }
 
-function firstUnready({ clusters }: Rollout): string {
+function getFirstUnreadyCluster({ clusters }: Rollout): string {
   return clusters.failedNames[0] ?? clusters.updatingNames[0] ?? clusters.offlineNames[0] ?? "";
 }
 
 /** The folders of two stages can run on the same clusters. They are then in one pass, and are counted together. */
-function countsByPass(shares: readonly Share[]): readonly ClusterCounts[] {
-  return [...Map.groupBy(shares, (it) => it.pass)].map(([{ targetBundles }, own]) => {
+function countClustersByContext(stages: readonly StageChanges[]): readonly ClusterCounts[] {
+  return [...Map.groupBy(stages, (it) => it.context)].map(([{ targetBundles }, own]) => {
     const bundles = own.flatMap((it) => it.bundles);
-    const places = own.flatMap(({ concern }) => Object.entries((concern.only === undefined && concern.places) || {}));
-    return targetBundles.countsOf(bundles, Object.fromEntries(places));
+    const places = own.flatMap(({ scope }) => Object.entries((scope.only === undefined && scope.places) || {}));
+    return targetBundles.countClusters(bundles, Object.fromEntries(places));
   });
 }
 
 /** Each of `all` is about the clusters of another stage. */
-function sumOf(all: readonly ClusterCounts[]): ClusterCounts {
+function sumClusterCounts(all: readonly ClusterCounts[]): ClusterCounts {
   const count = (read: (it: ClusterCounts) => number) => all.reduce((sum, it) => sum + read(it), 0);
   const names = (read: (it: ClusterCounts) => readonly string[]) => all.flatMap(read).sort().slice(0, limits.listedClustersMax);
   return {
@@ -78,11 +79,11 @@ function sumOf(all: readonly ClusterCounts[]): ClusterCounts {
 }
 
 /** Lists each bundle once. The lists may be cut, so a count is exact only if the stages have the same bundles or few. */
-function mergedChanges(all: readonly Changes[]): Changes {
+function mergeChanges(all: readonly RolloutChanges[]): RolloutChanges {
   const [only] = all.length === 1 ? all : [];
   if (only !== undefined) return only;
-  const listOf = (read: (it: Changes) => readonly BundleChange[]) =>
-    [...Map.groupBy(all.flatMap(read), (it) => it.name).values()].map(mergedChange);
+  const listOf = (read: (it: RolloutChanges) => readonly BundleChange[]) =>
+    [...Map.groupBy(all.flatMap(read), (it) => it.name).values()].map(mergeBundleChanges);
   const [added, changed] = [listOf((it) => it.added), listOf((it) => it.changed)];
   const addedCount = Math.max(added.length, ...all.map((it) => it.addedCount));
   const changedCount = Math.max(changed.length, ...all.map((it) => it.changedCount));
@@ -90,19 +91,19 @@ function mergedChanges(all: readonly Changes[]): Changes {
 }
 
 /** Apps count as ready if the present content of each is the content that last ran well. */
-function shownPhase(changes: readonly AppChange[]): Rollout["phase"] {
+function getShownPhase(changes: readonly AppChange[]): Rollout["phase"] {
   const [{ event }] = changes as [AppChange];
   if (event === "AppFailed") return "failed";
-  const runsPresentContent = ({ after, pass }: AppChange) =>
-    after.ran === pass?.targetBundles.byName.get(after.identity.bundle)?.facts;
-  return changes.every(runsPresentContent) ? "ready" : "deploying";
+  const runsCurrentContent = ({ after, context }: AppChange) =>
+    after.ran === context?.targetBundles.byName.get(after.identity.bundle)?.facts;
+  return changes.every(runsCurrentContent) ? "ready" : "deploying";
 }
 
 /**
  * The failure of an AppFailed. It omits whether the failure is older than Fleet's commit, as the message names the app's own
  * change.
  */
-function shownFailure({ event, details }: AppChange, verdicts: readonly Rollout[]): Failure | null {
+function buildShownFailure({ event, details }: AppChange, verdicts: readonly Rollout[]): Failure | null {
   const [verdict] = verdicts;
   if (event !== "AppFailed" || !verdict?.failure) return null;
   const { kind, message, uninstalled, isStall, isOnlyModified } = verdict.failure;

@@ -1,61 +1,79 @@
-import { commitUrls } from "../../message/links/commit-urls.ts";
-import { reportedText } from "../../message/compose.ts";
-import type { HistoryLandings } from "../../message/history/for-history.ts";
+import { buildCommitUrls } from "../../message/links/commit-urls.ts";
+import { toMessageCommitText } from "../../message/compose.ts";
+import type { HistoryLandings } from "../../message/history/history-data.ts";
 import type { Message } from "../../message/message.ts";
-import { mayConcern } from "../../pull-requests/folders.ts";
+import { mayAffectGitRepo } from "../../pull-requests/folders.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
-import { changesNoBundle, copiedAs, hasLeft, impactOf, isCertain, isOpen, mayHaveChanged } from "../../pull-requests/ledger.ts";
-import type { Knowledge } from "../../state/knowledge.ts";
-import type { Draft } from "../pass.ts";
-import { namedPullRequests, newsIn, withoutState } from "./pull-request-news.ts";
+import {
+  changesNoBundle,
+  getCherryPickName,
+  isEntryAbsent,
+  getReportedImpact,
+  isCertainCause,
+  isEntryOpen,
+  mayHaveChanged,
+} from "../../pull-requests/ledger.ts";
+import type { CommitGraph } from "../../state/commit-graph.ts";
+import type { MessageParams } from "../context.ts";
+import { resolvePullRequests, selectUpdatedEntries, stripPullRequestState } from "./pull-request-updates.ts";
 import type { BundlesReport } from "../../message/history/bundles-report.ts";
 
 /** The most pushes whose title is fetched, as after a restart. Each costs a request, so older pushes go without a title. */
-const askedPushesMax = 10;
+const fetchedPushesMax = 10;
 
 /** What a history reads from the ledger beside the message's pull requests. null: an answer is missing. */
-export function historyLandings(
-  draft: Draft,
+export function collectHistoryLandings(
+  params: MessageParams,
   message: Message,
-  knowledge: Knowledge,
+  graph: CommitGraph,
 ): (HistoryLandings & { readonly ofBundles: BundlesReport["landings"] }) | null {
-  const { ledger, rollout, journal } = draft;
-  const { listed, others } = newsIn(draft);
-  const news = [...listed, ...others];
+  const { ledger, rollout, journal } = params;
+  const { listed, others } = selectUpdatedEntries(params);
+  const updates = [...listed, ...others];
   // After a gap, Fleet's ids show what all the unlisted commits did together. Only a landing's files say what it did itself.
-  const touches = (entry: Entry) => (hasGap(draft) ? mayConcern(entry.place) : mayHaveChanged(entry) && !changesNoBundle(entry));
+  const touches = (entry: Entry) =>
+    hasLedgerGap(params) ? mayAffectGitRepo(entry.location) : mayHaveChanged(entry) && !changesNoBundle(entry);
   // A commit without a change continues the previous rollout, so the history keeps that rollout's last change.
-  const isQuiet = journal.turns.at(-1)?.change === "none" && !message.rollout.changed && !hasGap(draft);
-  const last = isQuiet ? undefined : lastChangeIn(draft);
-  const ofBundles = entriesForBundles(draft);
-  const unapplied = ledger.entries.filter((it) => it.state.jobError !== undefined && !hasLeft(it));
-  const pushed = [...new Set([...ofBundles, ...news, ...unapplied, ...(last ? [last] : [])])].filter((it) => it.number === 0);
-  const untitled = pushed.filter((it) => touches(it) && knowledge.commitText?.(it.commit) === null).slice(-askedPushesMax);
-  const isAwaited = untitled.map((it) => knowledge.landings("", it.commit)).includes("unknownYet");
-  const lastPullRequests = namedPullRequests(last ? [last] : [], knowledge);
-  const matched = namedPullRequests([...new Set([...ofBundles, ...unapplied])], knowledge);
-  if (isAwaited || lastPullRequests === null || matched === null) return null;
-  const asPush = ({ commit, impact, state }: Entry) => {
-    const { firstLine: title, author } = reportedText(knowledge.commitText?.(commit) ?? { firstLine: "", author: "" });
-    const url = commitUrls({ ...message, commit }).commitUrl;
-    return { number: 0, mergeCommit: commit, headSha: commit, title, url, author, impact: impactOf({ impact, state }), state };
+  const isQuiet = journal.commits.at(-1)?.change === "none" && !message.rollout.changed && !hasLedgerGap(params);
+  const last = isQuiet ? undefined : findLastChange(params);
+  const ofBundles = selectBundleEntries(params);
+  const unapplied = ledger.entries.filter((it) => it.state.jobError !== undefined && !isEntryAbsent(it));
+  const pushed = [...new Set([...ofBundles, ...updates, ...unapplied, ...(last ? [last] : [])])].filter((it) => it.number === 0);
+  const untitled = pushed.filter((it) => touches(it) && graph.commitText?.(it.commit) === null).slice(-fetchedPushesMax);
+  const isQueryPending = untitled.map((it) => graph.landings("", it.commit)).includes("unknownYet");
+  const lastPullRequests = resolvePullRequests(last ? [last] : [], graph);
+  const matched = resolvePullRequests([...new Set([...ofBundles, ...unapplied])], graph);
+  if (isQueryPending || lastPullRequests === null || matched === null) return null;
+  const toPush = ({ commit, impact, state }: Entry) => {
+    const { firstLine: title, author } = toMessageCommitText(graph.commitText?.(commit) ?? { firstLine: "", author: "" });
+    const url = buildCommitUrls({ ...message, commit }).commitUrl;
+    return {
+      number: 0,
+      mergeCommit: commit,
+      headSha: commit,
+      title,
+      url,
+      author,
+      impact: getReportedImpact({ impact, state }),
+      state,
+    };
   };
-  const merges = news.flatMap(({ number, commit }) => {
-    const mergedMs = knowledge.commitText?.(commit)?.mergedMs;
+  const merges = updates.flatMap(({ number, commit }) => {
+    const mergedMs = graph.commitText?.(commit)?.mergedMs;
     return number === 0 || mergedMs === undefined ? [] : [[commit, mergedMs] as const];
   });
   const own = ledger.entries.filter((it) => it.commit === rollout.key.commit);
   const landings = ofBundles.map((entry) => ({
-    ...(matched.find((it) => it.number === entry.number) ?? asPush(entry)),
+    ...(matched.find((it) => it.number === entry.number) ?? toPush(entry)),
     state: entry.state,
     bundles: entry.bundles,
-    isShared: !isCertain(entry) || undefined,
+    isShared: !isCertainCause(entry) || undefined,
   }));
   return {
     ofBundles: landings,
-    unapplied: unapplied.map((entry) => matched.find((it) => it.number === entry.number) ?? asPush(entry)),
-    pushes: news.filter((it) => it.number === 0).map(asPush),
-    lastChange: last && withoutState(lastPullRequests[0] ?? asPush(last)),
+    unapplied: unapplied.map((entry) => matched.find((it) => it.number === entry.number) ?? toPush(entry)),
+    pushes: updates.filter((it) => it.number === 0).map(toPush),
+    lastChange: last && stripPullRequestState(lastPullRequests[0] ?? toPush(last)),
     mergedMs: Object.fromEntries(merges),
     isCommitIdle: (own.length > 0 && !own.some(touches)) || undefined,
   };
@@ -65,28 +83,29 @@ export function historyLandings(
  * The entries that the bundles' histories list. A change that has failed and lost lines is left out until it has its final state,
  * so that no bundle lists it as running.
  */
-function entriesForBundles({ ledger, received, rollout }: Draft): readonly Entry[] {
+function selectBundleEntries({ ledger, received, rollout }: MessageParams): readonly Entry[] {
   if (rollout.bundles < 2) return [];
   return ledger.entries.filter((it) => {
     const { state, version, content } = it;
     if (!mayHaveChanged(it) || changesNoBundle(it)) return false;
-    if (isOpen(state)) return !hasLeft(it) && (content === "whole" || (content === "partial" && state.hasFailed !== true));
-    return version > received.toldVersion || state.commit === rollout.key.commit;
+    if (isEntryOpen(state))
+      return !isEntryAbsent(it) && (content === "whole" || (content === "partial" && state.hasFailed !== true));
+    return version > received.reportedVersion || state.commit === rollout.key.commit;
   });
 }
 
 /** True if the ledger has passed commits that it could not list, or has just begun. */
-export function hasGap({ ledger, received }: Pick<Draft, "ledger" | "received">): boolean {
-  return (ledger.gapVersion ?? 0) > received.toldVersion;
+export function hasLedgerGap({ ledger, received }: Pick<MessageParams, "ledger" | "received">): boolean {
+  return (ledger.gapVersion ?? 0) > received.reportedVersion;
 }
 
 /** The newest landing that changed the target. Among landings that came together, one in the GitRepo's folders is preferred. */
-function lastChangeIn(draft: Draft): Entry | undefined {
-  const { ledger, rollout } = draft;
+function findLastChange(params: MessageParams): Entry | undefined {
+  const { ledger, rollout } = params;
   if (ledger.commit !== rollout.key.commit) return undefined;
-  const present = ledger.entries.filter((it) => !hasLeft(it) && copiedAs(it) === undefined);
-  if (hasGap(draft)) return present.findLast((it) => it.commit === ledger.commit && it.place === "inside");
+  const present = ledger.entries.filter((it) => !isEntryAbsent(it) && getCherryPickName(it) === undefined);
+  if (hasLedgerGap(params)) return present.findLast((it) => it.commit === ledger.commit && it.location === "inside");
   const changing = present.filter((it) => mayHaveChanged(it) && !changesNoBundle(it));
   const newest = changing.at(-1);
-  return changing.findLast((it) => it.cameWith === newest?.cameWith && it.place === "inside") ?? newest;
+  return changing.findLast((it) => it.introducedBy === newest?.introducedBy && it.location === "inside") ?? newest;
 }

@@ -1,40 +1,42 @@
-import { appsOn } from "../../app/apps-on.ts";
-import { changesOfAny } from "../../app/changes.ts";
-import { type FailedApp, blockingFailure, verdictsApart } from "../../app/health.ts";
-import { namedApps, withoutParents } from "../../app/named-apps.ts";
-import { versionsByBundle } from "../../app/versions-on.ts";
+import { createAppResolver } from "../../app/app-resolver.ts";
+import { findChangesToBundles } from "../../app/changes.ts";
+import { type FailedApp, getBlockingFailure, listBundleVerdicts } from "../../app/health.ts";
+import { buildNamedApps, excludeParentBundles } from "../../app/named-apps.ts";
+import { createVersionFinder } from "../../app/bundle-versions.ts";
 import type { AppName } from "../../fleet/record.ts";
 import type { Message } from "../../message/message.ts";
-import { changesNoBundle, isOpen } from "../../pull-requests/ledger.ts";
-import { unreadableBundlesAmong } from "../../pull-requests/unwritten-bundles.ts";
-import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
+import { changesNoBundle, isEntryOpen } from "../../pull-requests/ledger.ts";
+import { findUnreadableBundles } from "../../pull-requests/unwritten-bundles.ts";
+import type { RolloutChanges } from "../../verdict/bundles/bundle-changes.ts";
 import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
 import type { BundleFacts, Rollout } from "../../verdict/rollout.ts";
-import type { Draft } from "../pass.ts";
-import { versionsOf } from "./versions.ts";
-import { type Concern, concernedStages, placeApps } from "./place-apps.ts";
-import { sourcesOn } from "./on-cluster.ts";
-import type { PlacesByBundle, Stage, StagedCluster } from "../../verdict/stage.ts";
-import { distinctStages } from "../../app/stage.ts";
-import { blamesNobody } from "../../pull-requests/job-culprits.ts";
+import type { MessageParams } from "../context.ts";
+import { listRolloutVersions } from "./versions.ts";
+import { type AffectedClusterFilter, listAffectedStages, addAppClusters } from "./app-clusters.ts";
+import { narrowSourcesToCluster } from "./cluster-view.ts";
+import type { SelectionsByBundle, Stage, StagedCluster } from "../../verdict/stage.ts";
+import { listDistinctStages } from "../../app/stage.ts";
+import { isNoChangeToBlame } from "../../pull-requests/job-culprits.ts";
 
-type Sources = Pick<Draft, "rollout" | "ledger" | "journal">;
+type Sources = Pick<MessageParams, "rollout" | "ledger" | "journal">;
 
 /** The apps that a message is about: those that fail, or else those that its rollout changes. */
-export function appsOfMessage({ rollout: { changes } }: Message, sources: Sources & Pick<Draft, "focus">): NamedApps {
+export function nameMessageApps({ rollout: { changes } }: Message, sources: Sources & Pick<MessageParams, "focus">): NamedApps {
   const { rollout, ledger, focus } = sources;
-  if (focus !== undefined && focus.named.length > 0) return failingApps(focus.named, { changes, sources });
-  if (rollout.failure !== null && !rollout.applied) return unappliedApps(sources);
-  const failing = rollout.phase === "failed" ? failingBundles(rollout) : [];
-  const { bundles, count } = failing.length > 0 ? { bundles: failing, count: failing.length } : changedBundles(rollout, changes);
+  if (focus !== undefined && focus.named.length > 0) return nameFailingApps(focus.named, { changes, sources });
+  if (rollout.failure !== null && !rollout.applied) return nameUnappliedApps(sources);
+  const failing = rollout.phase === "failed" ? listFailingBundleNames(rollout) : [];
+  const { bundles, count } =
+    failing.length > 0 ? { bundles: failing, count: failing.length } : listChangedBundles(rollout, changes);
   const isPart = rollout.bundles > 1 && bundles.length > 0 && bundles.length === count;
-  const concern: Concern = rollout.phase === "failed" ? { only: "failing" } : { places: placesIn(changes) };
-  const counts = isPart ? rollout.targetBundles?.countsOf(bundles, concern.places) : undefined;
+  const filter: AffectedClusterFilter =
+    rollout.phase === "failed" ? { only: "failing" } : { places: getChangedClusters(changes) };
+  const counts = isPart ? rollout.targetBundles?.countClusters(bundles, filter.places) : undefined;
   const arrived = ledger.entries.filter(
-    (it) => it.impact === "own" && (isOpen(it.state) || it.state.commit === rollout.key.commit),
+    (it) => it.impact === "own" && (isEntryOpen(it.state) || it.state.commit === rollout.key.commit),
   );
   return {
-    ...(bundles.length === count ? placedAppsOf : namedAppsOf)({ bundles, count, changes, ...concern }, sources),
+    ...(bundles.length === count ? nameAppsWithClusters : nameBundleApps)({ bundles, count, changes, ...filter }, sources),
     ...(counts && { counts: { ready: counts.ready, total: counts.total } }),
     ...(arrived.length > 0 && arrived.every(changesNoBundle) && { isUnchanged: true }),
   };
@@ -43,32 +45,35 @@ export function appsOfMessage({ rollout: { changes } }: Message, sources: Source
 /**
  * The apps of a commit that Fleet cannot apply. Fleet's ids show only earlier changes, so the failed landings' files are used.
  */
-function unappliedApps(sources: Sources): NamedApps {
+function nameUnappliedApps(sources: Sources): NamedApps {
   const { rollout, ledger } = sources;
-  const failed = ledger.entries.filter(({ state }) => state.word === "failed" && state.commit === rollout.key.commit);
-  const apps = placedAppsOf({ bundles: unreadableBundlesAmong(failed, rollout), changes: undefined }, sources);
-  return blamesNobody(ledger, rollout) ? { ...apps, landings: [] } : apps;
+  const failed = ledger.entries.filter(({ state }) => state.status === "failed" && state.commit === rollout.key.commit);
+  const apps = nameAppsWithClusters({ bundles: findUnreadableBundles(failed, rollout), changes: undefined }, sources);
+  return isNoChangeToBlame(ledger, rollout) ? { ...apps, landings: [] } : apps;
 }
 
-function failingApps(
+function nameFailingApps(
   named: readonly FailedApp[],
-  { changes, sources }: { changes: Changes | undefined; sources: Sources },
+  { changes, sources }: { changes: RolloutChanges | undefined; sources: Sources },
 ): NamedApps {
   const { rollout, ledger } = sources;
   const bundles = named.map((it) => it.name);
   const own = named.length === 1 ? named[0]?.verdict.clusters : undefined;
-  const { ready, total } = own ?? rollout.targetBundles?.countsOf(bundles) ?? rollout.clusters;
-  const matched = changesOfAny(ledger, bundles).filter((it) => it.number !== 0);
+  const { ready, total } = own ?? rollout.targetBundles?.countClusters(bundles) ?? rollout.clusters;
+  const matched = findChangesToBundles(ledger, bundles).filter((it) => it.number !== 0);
   const isOfCommit = named.some((it) => it.bundle.changedBy === rollout.key.commit);
   return {
-    ...placedAppsOf({ bundles, changes, only: "failing" }, sources),
+    ...nameAppsWithClusters({ bundles, changes, only: "failing" }, sources),
     counts: { ready, total, ...(own && { failed: own.failed }) },
     landings: [...matched.map((it) => it.number), ...(isOfCommit ? [0] : [])],
   };
 }
 
 /** The bundles that the rollout changes. Until `changes` is known, Fleet's ids show the first of them. */
-function changedBundles({ targetBundles }: Rollout, changes: Changes | undefined): { bundles: readonly string[]; count: number } {
+function listChangedBundles(
+  { targetBundles }: Rollout,
+  changes: RolloutChanges | undefined,
+): { bundles: readonly string[]; count: number } {
   if (changes === undefined) {
     const bundles = [...(targetBundles?.byName ?? [])].flatMap(([name, it]) => (it.isChanged ? name : []));
     return { bundles, count: bundles.length };
@@ -78,63 +83,75 @@ function changedBundles({ targetBundles }: Rollout, changes: Changes | undefined
 }
 
 /** The bundles that began to fail with this commit; if there are none, the bundles with an older failure. */
-export function failingBundles(rollout: Rollout): readonly string[] {
-  const failing = verdictsApart(rollout).filter((it) => it.verdict.phase === "failed");
+export function listFailingBundleNames(rollout: Rollout): readonly string[] {
+  const failing = listBundleVerdicts(rollout).filter((it) => it.verdict.phase === "failed");
   const fresh = failing.filter((it) => it.verdict.failure?.standingSinceMs === undefined);
   return (fresh.length > 0 ? fresh : failing).map((it) => it.bundle.facts.name);
 }
 
-interface Named {
+interface NamingOptions {
   readonly bundles: readonly string[];
   /** The number of all bundles, if the list is cut. */
   readonly count?: number | undefined;
   readonly listedMax?: number | undefined;
-  readonly changes: Changes | undefined;
-  readonly formerNameOf?: (bundle: string) => AppName | undefined;
+  readonly changes: RolloutChanges | undefined;
+  readonly getPreviousName?: (bundle: string) => AppName | undefined;
 }
 
-export function namedAppsOf({ bundles, count = bundles.length, ...named }: Named, sources: Sources): NamedApps {
+export function nameBundleApps({ bundles, count = bundles.length, ...options }: NamingOptions, sources: Sources): NamedApps {
   const { rollout, ledger } = sources;
-  const ofBundle = versionsByBundle(sources);
-  const versions = (facts?: BundleFacts) => (facts ? ofBundle(facts) : (versionsOf(sources) ?? []));
-  return namedApps({
+  const getBundleVersions = createVersionFinder(sources);
+  const versions = (facts?: BundleFacts) => (facts ? getBundleVersions(facts) : (listRolloutVersions(sources) ?? []));
+  return buildNamedApps({
     rollout,
-    apps: appsOn(rollout, ledger),
+    apps: createAppResolver(rollout, ledger),
     bundles,
     count,
-    ...named,
-    versionsOf: versions,
-    formerTags: ledger.tags?.before,
+    ...options,
+    getVersions: versions,
+    previousTags: ledger.tags?.before,
   });
 }
 
-/** Like `namedAppsOf`, with the places that the text concerns and the versions there. */
-export function placedAppsOf({ places, only, ...named }: Named & Concern, sources: Sources): NamedApps {
+/** Like `nameBundleApps`, with the places that the text concerns and the versions there. */
+export function nameAppsWithClusters(
+  { places, only, ...options }: NamingOptions & AffectedClusterFilter,
+  sources: Sources,
+): NamedApps {
   const { rollout } = sources;
   const bundles =
-    named.bundles.length > 0 ? withoutParents({ ...named, rollout }) : [...(rollout.targetBundles?.byName.keys() ?? [])];
+    options.bundles.length > 0
+      ? excludeParentBundles({ ...options, rollout })
+      : [...(rollout.targetBundles?.byName.keys() ?? [])];
   const nameOn = (app: NamedApp, cluster: StagedCluster) => {
-    const own = { ...named, bundles: app.bundle ? [app.bundle] : named.bundles, count: undefined };
-    return namedAppsOf(own, sourcesOn(sources, cluster)).listed[0] ?? app;
+    const own = { ...options, bundles: app.bundle ? [app.bundle] : options.bundles, count: undefined };
+    return nameBundleApps(own, narrowSourcesToCluster(sources, cluster)).listed[0] ?? app;
   };
-  return placeApps(namedAppsOf(named, sources), { bundles, places, only, added: named.changes?.added, rollout, nameOn });
+  return addAppClusters(nameBundleApps(options, sources), {
+    bundles,
+    places,
+    only,
+    added: options.changes?.added,
+    rollout,
+    nameOn,
+  });
 }
 
 /** The stages that a message about a rollout concerns. If Fleet cannot apply the commit, it blocks all of them. */
-export function stagesOfMessage({ event, rollout: { changes }, endsFailure }: Message, { rollout }: Sources): readonly Stage[] {
+export function listMessageStages({ event, rollout: { changes }, endsFailure }: Message, { rollout }: Sources): readonly Stage[] {
   const all = rollout.stages?.all ?? [];
-  if (all.length < 2 || endsFailure === true || blockingFailure(rollout) !== null) return all;
-  const isTrouble = rollout.phase === "failed" || event === "GitRepoDegraded";
-  const changed = changedBundles(rollout, changes);
+  if (all.length < 2 || endsFailure === true || getBlockingFailure(rollout) !== null) return all;
+  const isProblem = rollout.phase === "failed" || event === "GitRepoDegraded";
+  const changed = listChangedBundles(rollout, changes);
   const failed = [...(rollout.targetBundles?.byName ?? [])].flatMap(([name, it]) => (it.failed ? name : []));
-  const found = isTrouble
-    ? concernedStages(failed, { only: "failing" }, rollout)
-    : concernedStages(changed.bundles, { places: placesIn(changes) }, rollout);
-  const isComplete = isTrouble || (changed.count === changed.bundles.length && changes?.removedCount === 0);
-  return found.length > 0 && isComplete ? distinctStages(found) : all;
+  const found = isProblem
+    ? listAffectedStages(failed, { only: "failing" }, rollout)
+    : listAffectedStages(changed.bundles, { places: getChangedClusters(changes) }, rollout);
+  const isComplete = isProblem || (changed.count === changed.bundles.length && changes?.removedCount === 0);
+  return found.length > 0 && isComplete ? listDistinctStages(found) : all;
 }
 
-function placesIn(changes: Changes | undefined): PlacesByBundle | undefined {
+function getChangedClusters(changes: RolloutChanges | undefined): SelectionsByBundle | undefined {
   const placed = [...(changes?.changed ?? []), ...(changes?.removed ?? [])].filter((it) => it.places !== undefined);
   return placed.length === 0 ? undefined : Object.fromEntries(placed.map((it) => [it.name, it.places]));
 }

@@ -1,37 +1,40 @@
-import { failedApps } from "../../app/health.ts";
+import { listFailedApps } from "../../app/health.ts";
 import type { CommitResult } from "../../message/message.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import { type Journal, unmarkedSeenCommitsMax } from "../../delivery/stream/journal.ts";
-import type { Draft } from "../pass.ts";
+import type { MessageParams } from "../context.ts";
 
 /**
  * The commits that can be blamed if Fleet cannot apply its current commit: those after the commit that the Bundles still have.
  * undefined if Fleet has applied its commit, or if the journal does not show which commits it applied before.
  */
-export function unappliedCommits({ turns }: Journal, { applied, targetBundles, key }: Rollout): ReadonlySet<string> | undefined {
+export function findUnappliedCommits(
+  { commits }: Journal,
+  { applied, targetBundles, key }: Rollout,
+): ReadonlySet<string> | undefined {
   if (applied || targetBundles === undefined) return undefined;
   // A Job that fails halfway has labelled some Bundles, so the oldest label counts.
   const labels = new Set([...targetBundles.byName.values()].map((it) => it.record.commit ?? key.commit));
-  const last = turns.findIndex((it) => labels.has(it.commit));
-  if (last === -1 && (labels.size === 0 || turns.length < unmarkedSeenCommitsMax)) return undefined;
-  return new Set([...turns.slice(last + 1).map((it) => it.commit), key.commit]);
+  const last = commits.findIndex((it) => labels.has(it.commit));
+  if (last === -1 && (labels.size === 0 || commits.length < unmarkedSeenCommitsMax)) return undefined;
+  return new Set([...commits.slice(last + 1).map((it) => it.commit), key.commit]);
 }
 
 /**
  * An earlier commit that has no outcome yet does not share the failure of one that Fleet could not apply. The clusters still have
  * it, so it waits until it runs there, or fails there.
  */
-export function withoutBlameForUnapplied(
+export function excludeAppliedFromBlame(
   commitResults: readonly CommitResult[],
-  { journal, rollout }: Pick<Draft, "journal" | "rollout">,
+  { journal, rollout }: Pick<MessageParams, "journal" | "rollout">,
 ): readonly CommitResult[] {
-  const unapplied = commitResults.length > 0 ? unappliedCommits(journal, rollout) : undefined;
+  const unapplied = commitResults.length > 0 ? findUnappliedCommits(journal, rollout) : undefined;
   if (unapplied === undefined || rollout.key.commit === journal.runs) return commitResults;
   return commitResults.flatMap((it) => {
     if (it.result !== "failed" || it.hasFailed === true || unapplied.has(it.commit)) return it;
-    if (failedApps(rollout).length > 0)
+    if (listFailedApps(rollout).length > 0)
       return it.commit === rollout.targetBundles?.appliedBefore ? { ...it, hasFailed: true } : it;
-    const { shows } = journal.turns.find((turn) => turn.commit === it.commit) ?? {};
+    const { shows } = journal.commits.find((seenCommit) => seenCommit.commit === it.commit) ?? {};
     return shows === "waiting" || shows === "crowdedOut" ? [] : { commit: it.commit, result: "waiting" };
   });
 }

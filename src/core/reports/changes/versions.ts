@@ -1,36 +1,53 @@
-import { asSetInValues, isShown, pinOf, unconfirmedTags, valueTags } from "../../app/versions-on.ts";
-import { helmOpNameOf, isExact } from "../../fleet/helm-op.ts";
-import { type Version, isSameVersion, isTag, listedVersions } from "../../fleet/version.ts";
-import { imageChanges, imagesMax } from "../../message/changes.ts";
+import {
+  markSetInValues,
+  isCommitFullyShown,
+  getPinnedVersion,
+  listUnconfirmedTags,
+  listValueTags,
+} from "../../app/bundle-versions.ts";
+import { getHelmOpName, isExactVersion } from "../../fleet/helm-op.ts";
+import { type Version, isSameVersion, isValidTag, normalizeVersions } from "../../fleet/version.ts";
+import { listImageChanges, changedImagesMax } from "../../message/changes.ts";
 import type { BundleTags } from "../../pull-requests/value-tags.ts";
-import type { BundleChange, Changes } from "../../verdict/bundles/bundle-changes.ts";
+import type { BundleChange, RolloutChanges } from "../../verdict/bundles/bundle-changes.ts";
 import type { BundleFacts, Rollout, TargetBundles } from "../../verdict/rollout.ts";
-import { bestVersions, runningImages, withConfirmedImages } from "../../verdict/bundles/running-images.ts";
-import { attemptOf } from "../../delivery/stream/receiver-position.ts";
-import type { Draft } from "../pass.ts";
-import { isInFileOfStage } from "../../pull-requests/bundle-tags.ts";
+import { getTargetVersions, listRunningImages, confirmImageChanges } from "../../verdict/bundles/running-images.ts";
+import { toAttemptId } from "../../delivery/stream/receiver-position.ts";
+import type { MessageParams } from "../context.ts";
+import { isInStageFile } from "../../pull-requests/bundle-tags.ts";
 
-type Sources = Pick<Draft, "rollout" | "ledger">;
+type Sources = Pick<MessageParams, "rollout" | "ledger">;
 
 /** The versions of Fleet's commit on the target; undefined until its objects show all of that commit. */
-export function versionsOf({ rollout, ledger, journal }: Sources & Pick<Draft, "journal">): readonly Version[] | undefined {
-  if (helmOpNameOf(rollout.gitRepo.name) !== null)
-    return listedVersions([...chartsOf(rollout), ...(isShown(rollout) ? bundlesOnTarget(rollout).flatMap(runningImages) : [])]);
+export function listRolloutVersions({
+  rollout,
+  ledger,
+  journal,
+}: Sources & Pick<MessageParams, "journal">): readonly Version[] | undefined {
+  if (getHelmOpName(rollout.gitRepo.name) !== null)
+    return normalizeVersions([
+      ...listChartVersions(rollout),
+      ...(isCommitFullyShown(rollout) ? listBundlesOnTarget(rollout).flatMap(listRunningImages) : []),
+    ]);
   // After a new revision or branch, Fleet may write the new content under the name of the commit that runs (fleet-facts §1.5).
-  const isRepeat = journal.runs === rollout.key.commit && journal.attempt !== attemptOf(rollout.key);
-  if (!isShown(rollout) || (isRepeat && rollout.phase === "deploying")) return undefined;
-  const ofValues = unconfirmedTags({ rollout, ledger }).flatMap((it) => asSetInValues(it.tags, it.name, rollout));
-  return listedVersions([...pinOf(rollout), ...ofValues, ...bundlesOnTarget(rollout).flatMap(bestVersions)]);
+  const isRepeat = journal.runs === rollout.key.commit && journal.attempt !== toAttemptId(rollout.key);
+  if (!isCommitFullyShown(rollout) || (isRepeat && rollout.phase === "deploying")) return undefined;
+  const valueVersions = listUnconfirmedTags({ rollout, ledger }).flatMap((it) => markSetInValues(it.tags, it.name, rollout));
+  return normalizeVersions([
+    ...getPinnedVersion(rollout),
+    ...valueVersions,
+    ...listBundlesOnTarget(rollout).flatMap(getTargetVersions),
+  ]);
 }
 
 /** All streams of a verdict get the same list, so that it is also compressed only once for them (storage/stored-bundles.ts). */
 const sortedLists = new WeakMap<TargetBundles, readonly BundleFacts[]>();
 
 /** Sorted by name, because the order of Fleet's objects differs after a restart, and must not cost a write. */
-export function bundlesOnTarget({ targetBundles }: Rollout): readonly BundleFacts[] {
+export function listBundlesOnTarget({ targetBundles }: Rollout): readonly BundleFacts[] {
   if (targetBundles === undefined) return [];
-  const known = sortedLists.get(targetBundles);
-  if (known !== undefined) return known;
+  const cached = sortedLists.get(targetBundles);
+  if (cached !== undefined) return cached;
   const bundles = [...targetBundles.byName.values()].filter((it) => it.isOnTarget).map((it) => it.facts);
   bundles.sort((one, other) => (one.name < other.name ? -1 : 1));
   sortedLists.set(targetBundles, bundles);
@@ -38,33 +55,33 @@ export function bundlesOnTarget({ targetBundles }: Rollout): readonly BundleFact
 }
 
 /** Adds the images that a rollout changes in Helm values, and drops those that the workloads contradict. */
-export function withValueTags(changes: Changes, sources: Sources): Changes {
+export function addValueTagImages(changes: RolloutChanges, sources: Sources): RolloutChanges {
   const { before = [], edits } = sources.ledger.tags ?? {};
-  const now = valueTags(sources);
-  const withImages = (change: BundleChange): BundleChange => {
-    const tagsIn = (bundles: readonly BundleTags[]) => bundles.find((it) => it.name === change.name)?.tags ?? [];
-    const added = tagsIn(now).filter((tag) => !tagsIn(before).some((it) => isSameVersion(it, tag)));
-    const replaced = tagsIn(before).filter((tag) => !tagsIn(now).some((it) => isSameVersion(it, tag)));
+  const now = listValueTags(sources);
+  const addImages = (change: BundleChange): BundleChange => {
+    const findTags = (bundles: readonly BundleTags[]) => bundles.find((it) => it.name === change.name)?.tags ?? [];
+    const added = findTags(now).filter((tag) => !findTags(before).some((it) => isSameVersion(it, tag)));
+    const replaced = findTags(before).filter((tag) => !findTags(now).some((it) => isSameVersion(it, tag)));
     // A tag that the diff removed counts as this target's former tag only if the diff removed no other tag of that image.
-    const removed = listedVersions(edits?.removed ?? []);
+    const removed = normalizeVersions(edits?.removed ?? []);
     const isSole = (tag: Version) => removed.filter((it) => it.name === tag.name).length === 1;
     const { gitRepo, target, targetBundles } = sources.rollout;
     const { stage = target || gitRepo.app?.stage } = targetBundles?.byName.get(change.name)?.values ?? {};
-    const ofStage = edits?.removed.filter((it) => isInFileOfStage(it, { gitRepo: gitRepo.name, bundle: change.name, stage }));
-    const former = [replaced, ofStage?.length === 1 ? ofStage : []].find((it) => it.length > 0) ?? removed.filter(isSole);
-    const images = asSetInValues(imageChanges(former, added), change.name, sources.rollout);
-    return images.length === 0 ? change : { ...change, images: [...images, ...(change.images ?? [])].slice(0, imagesMax) };
+    const stageTags = edits?.removed.filter((it) => isInStageFile(it, { gitRepo: gitRepo.name, bundle: change.name, stage }));
+    const previous = [replaced, stageTags?.length === 1 ? stageTags : []].find((it) => it.length > 0) ?? removed.filter(isSole);
+    const images = markSetInValues(listImageChanges(previous, added), change.name, sources.rollout);
+    return images.length === 0 ? change : { ...change, images: [...images, ...(change.images ?? [])].slice(0, changedImagesMax) };
   };
-  const corrected = (it: BundleChange) =>
-    withConfirmedImages(now.length === 0 ? it : withImages(it), sources.rollout.targetBundles?.byName.get(it.name)?.facts);
-  return { ...changes, added: changes.added.map(corrected), changed: changes.changed.map(corrected) };
+  const correct = (it: BundleChange) =>
+    confirmImageChanges(now.length === 0 ? it : addImages(it), sources.rollout.targetBundles?.byName.get(it.name)?.facts);
+  return { ...changes, added: changes.added.map(correct), changed: changes.changed.map(correct) };
 }
 
 /** The chart versions of a HelmOp, which has them in place of a commit. A version range is left out. */
-function chartsOf({ gitRepo, key }: Rollout): readonly Version[] {
+function listChartVersions({ gitRepo, key }: Rollout): readonly Version[] {
   const name = gitRepo.repo.split(/[/ ]/).at(-1) ?? "";
   return key.commit
     .split(", ")
-    .filter(isExact)
-    .map((version) => ({ kind: "chart", name: isTag(name) ? name : "", version }));
+    .filter(isExactVersion)
+    .map((version) => ({ kind: "chart", name: isValidTag(name) ? name : "", version }));
 }

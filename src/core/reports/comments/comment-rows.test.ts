@@ -1,22 +1,26 @@
 import { describe, expect, test } from "vitest";
 import { sampleEntry } from "../../../../test/support/samples/landings.ts";
 import type { CommentRow } from "../../message/comment/comment-row.ts";
-import { sampleMessage } from "../../message/sample-message.ts";
+import { createSampleMessage } from "../../message/sample-message.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import type { EntryState } from "../../pull-requests/entry-state.ts";
 import { emptyLedger } from "../../pull-requests/ledger.ts";
 import { changeStream } from "../../delivery/stream/change.ts";
-import { becomeSending } from "../../delivery/stream/front.ts";
+import { markHeadSending } from "../../delivery/stream/queue-head.ts";
 import { newDeliveryState, openStream } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
-import { commentRows } from "./comment-rows.ts";
-import { rowOf } from "./rollout-row.ts";
-import { stateLabel } from "../../message/comment/row-verdict.ts";
+import { buildCommentRows } from "./comment-rows.ts";
+import { buildMessageRow } from "./rollout-row.ts";
+import { formatFullRowLabel } from "../../message/comment/row-verdict.ts";
 
 const repo = "https://github.com/acme/shop";
-const message = { ...sampleMessage("GitRepoReady"), commit: "c9" };
+const message = { ...createSampleMessage("GitRepoReady"), commit: "c9" };
 const pullRequest = { number: 3, mergeCommit: "c3", headSha: "", title: "", url: "" };
-const row = (fields: Partial<CommentRow>): CommentRow => ({ ...rowOf(message), gitRepo: "fleet-default/other", ...fields });
+const row = (fields: Partial<CommentRow>): CommentRow => ({
+  ...buildMessageRow(message),
+  gitRepo: "fleet-default/other",
+  ...fields,
+});
 
 /** The row of a second GitRepo of the repository, in the comment on pull request 3. */
 function otherRow(
@@ -35,10 +39,10 @@ function otherRow(
   const [stream, other] = [open("one"), open("other")];
   changeStream(other, { row: row({ commit: "c5" }), ledger: { ...emptyLedger, entries: [entry] }, ...fields });
   prepare?.(other);
-  return commentRows(state, { stream, message, pullRequest }).find((it) => it.gitRepo === "fleet-default/other");
+  return buildCommentRows(state, { stream, message, pullRequest }).find((it) => it.gitRepo === "fleet-default/other");
 }
 
-const labelOf = (found: CommentRow | undefined) => found && `${stateLabel(found)} ${found.commit}`;
+const labelOf = (found: CommentRow | undefined) => found && `${formatFullRowLabel(found)} ${found.commit}`;
 const deployed = sampleEntry(3, {});
 
 describe("another GitRepo's row in a pull request's comment", () => {
@@ -46,31 +50,31 @@ describe("another GitRepo's row in a pull request's comment", () => {
     [{}, "✅ Deployed c4"],
     [{ by: ["#14"] }, "✅ Deployed, after #14 c4"],
     [{ offline: { count: 1, names: ["edge"] } }, "✅ Deployed; offline: edge c4"],
-    [{ word: "changed", by: ["#14"] }, "↪️ Superseded by #14; c4 is deployed c4"],
-    [{ word: "changed", by: ["#14"], hasFailed: true }, "↪️ Superseded by #14; c4 is deployed c4"],
-    [{ word: "unconfirmed" }, "⚠️ Not confirmed c4"],
-    [{ word: "reverted", by: ["#14"] }, "↩️ Reverted by #14 c4"],
-    [{ word: "reverted", by: ["#14"], isUnderWay: true }, "↩️ Reverted by #14, which is still deploying c4"],
-    [{ word: "rolledBack", departure: { from: "c6", how: "rollback" } }, "↩️ Rolled back to c4 c6"],
-    [{ word: "rolledBack", departure: { from: "c6", how: "rewrite" } }, "⚠️ No longer deployed: history was rewritten to c4 c6"],
-    [{ word: "rolledBack", departure: { from: "c6", how: "switch" } }, "⚠️ No longer deployed: Fleet switched to c4 c6"],
+    [{ status: "changed", by: ["#14"] }, "↪️ Superseded by #14; c4 is deployed c4"],
+    [{ status: "changed", by: ["#14"], hasFailed: true }, "↪️ Superseded by #14; c4 is deployed c4"],
+    [{ status: "unconfirmed" }, "⚠️ Not confirmed c4"],
+    [{ status: "reverted", by: ["#14"] }, "↩️ Reverted by #14 c4"],
+    [{ status: "reverted", by: ["#14"], isRevertPending: true }, "↩️ Reverted by #14, which is still deploying c4"],
+    [{ status: "rolledBack", rollback: { from: "c6", how: "rollback" } }, "↩️ Rolled back to c4 c6"],
+    [{ status: "rolledBack", rollback: { from: "c6", how: "rewrite" } }, "⚠️ No longer deployed: history was rewritten to c4 c6"],
+    [{ status: "rolledBack", rollback: { from: "c6", how: "switch" } }, "⚠️ No longer deployed: Fleet switched to c4 c6"],
   ])("keeps the outcome %j while later commits succeed, fail or are deploying", (state, label) => {
     for (const latest of ["deployed", "failed", "inProgress"] as const)
       expect(labelOf(otherRow(sampleEntry(3, state), { row: row({ state: latest, commit: "c7" }) }))).toBe(label);
   });
 
   test.each<[Partial<EntryState>, CommentRow["state"], string | undefined]>([
-    [{ word: "open" }, "inProgress", "⏳ Deploying c5"],
-    [{ word: "open" }, "deployed", undefined],
-    [{ word: "failed", sharedWith: ["#4"] }, "failed", "❌ Failed (in one rollout with #4) c5"],
-    [{ word: "failed" }, "inProgress", "⏳ c4 failed; Fleet moved on to another commit c5"],
-    [{ word: "heldUp", by: ["#12"] }, "failed", "⚠️ Blocked by #12 c5"],
+    [{ status: "open" }, "inProgress", "⏳ Deploying c5"],
+    [{ status: "open" }, "deployed", undefined],
+    [{ status: "failed", sharedWith: ["#4"] }, "failed", "❌ Failed (in one rollout with #4) c5"],
+    [{ status: "failed" }, "inProgress", "⏳ c4 failed; Fleet moved on to another commit c5"],
+    [{ status: "heldUp", by: ["#12"] }, "failed", "⚠️ Blocked by #12 c5"],
   ])("shows the open word %j with the newest rollout, which is %s", (state, latest, label) => {
     expect(labelOf(otherRow(sampleEntry(3, state), { row: row({ state: latest, commit: "c5" }) }))).toBe(label);
   });
 
   test("is missing if that GitRepo lacks the pull request, or did not ask for its outcome", () => {
-    expect([sampleEntry(4, {}), sampleEntry(3, {}, { isLeftOut: true })].map((it) => otherRow(it))).toEqual([
+    expect([sampleEntry(4, {}), sampleEntry(3, {}, { isFilteredOut: true })].map((it) => otherRow(it))).toEqual([
       undefined,
       undefined,
     ]);
@@ -116,9 +120,9 @@ describe("another GitRepo's row in a pull request's comment", () => {
   });
 
   test("shows the message in flight, so that two concurrent writers do not undo each other", () => {
-    const failed = sampleMessage("GitRepoFailed");
+    const failed = createSampleMessage("GitRepoFailed");
     const queue = [{ ...failed, gitRepo: { ...failed.gitRepo, namespace: "fleet-default", name: "other" }, commit: "c4" }];
     const fields = { row: row({ state: "inProgress", commit: "c4" }), queue };
-    expect(labelOf(otherRow(sampleEntry(3, { word: "failed" }), fields, (it) => becomeSending(it, 0)))).toBe("❌ Failed c4");
+    expect(labelOf(otherRow(sampleEntry(3, { status: "failed" }), fields, (it) => markHeadSending(it, 0)))).toBe("❌ Failed c4");
   });
 });

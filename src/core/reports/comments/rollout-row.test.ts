@@ -2,17 +2,17 @@ import { expect, test } from "vitest";
 import { sampleRow } from "../../../../test/support/samples/comment-row.ts";
 import { sampleRule } from "../../../../test/support/samples/rollout.ts";
 import type { MessageRollout } from "../../message/message.ts";
-import { sampleMessage } from "../../message/sample-message.ts";
+import { createSampleMessage } from "../../message/sample-message.ts";
 import { emptyLedger } from "../../pull-requests/ledger.ts";
-import type { Changes } from "../../verdict/bundles/bundle-changes.ts";
+import type { RolloutChanges } from "../../verdict/bundles/bundle-changes.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
-import { withOwnChange } from "./own-row.ts";
-import { rowOf } from "./rollout-row.ts";
-import { stateLabel } from "../../message/comment/row-verdict.ts";
+import { narrowRowToPullRequest } from "./entry-row.ts";
+import { buildMessageRow } from "./rollout-row.ts";
+import { formatFullRowLabel } from "../../message/comment/row-verdict.ts";
 
-const { failure } = sampleMessage("GitRepoFailed").rollout;
+const { failure } = createSampleMessage("GitRepoFailed").rollout;
 const allOfOneCluster = ["a", "b", "c"].map((bundle) => ({ cluster: "c1", bundle, message: "" }));
-const changing = (name: string, counts: Partial<Changes> = {}): Partial<MessageRollout> => ({
+const changing = (name: string, counts: Partial<RolloutChanges> = {}): Partial<MessageRollout> => ({
   changes: { added: [], changed: [{ name }], removed: [], addedCount: 0, changedCount: 1, removedCount: 0, ...counts },
 });
 
@@ -31,14 +31,14 @@ test.each<[string, Partial<MessageRollout>, boolean]>([
   ["Fleet's Job", { changed: false, applied: false, failure: { kind: "job", message: "no", clusters: [] } }, true],
   ["a bundle that failed before it", { failure: { ...failure!, standingSinceMs: 1 } }, false],
 ])("whether a failure of %s is a pull request's own", (_name, rollout, isOwn) => {
-  expect(rowOf(sampleMessage("GitRepoFailed", { rollout })).owners).toEqual(isOwn ? [12] : undefined);
+  expect(buildMessageRow(createSampleMessage("GitRepoFailed", { rollout })).owners).toEqual(isOwn ? [12] : undefined);
 });
 
 test("a row is alarming only for its owner, and only if its own target asks for that", () => {
   const row = sampleRow({ state: "failed", owners: [12] });
   const isAlarming = (number: number, announceFailures?: boolean) => {
     const rule = sampleRule("pullRequestComment", { config: { type: "pullRequestComment", body: "", announceFailures } });
-    return withOwnChange(row, { rule, ledger: emptyLedger } as StreamState, number).isAlarming === true;
+    return narrowRowToPullRequest(row, { rule, ledger: emptyLedger } as StreamState, number).needsAnnouncement === true;
   };
   expect([isAlarming(12, true), isAlarming(13, true), isAlarming(12, false), isAlarming(12)]).toEqual([
     true,
@@ -50,20 +50,24 @@ test("a row is alarming only for its owner, and only if its own target asks for 
 
 test("a removed GitRepo names the bundles whose resources stay", () => {
   const rollout = changing("", { removed: [{ name: "db", keepsResources: true }, { name: "web" }], removedCount: 2 });
-  expect(stateLabel(rowOf(sampleMessage("GitRepoRemoved", { rollout })))).toBe("⚠️ Removed; no longer managed: db");
+  expect(formatFullRowLabel(buildMessageRow(createSampleMessage("GitRepoRemoved", { rollout })))).toBe(
+    "⚠️ Removed; no longer managed: db",
+  );
 });
 
 test("a row's error names its bundle, or what a failed Job has uninstalled", () => {
-  const failed = sampleMessage("GitRepoFailed");
-  expect(rowOf(failed).failureMessage).toMatch(/^shop-web: /);
+  const failed = createSampleMessage("GitRepoFailed");
+  expect(buildMessageRow(failed).failureMessage).toMatch(/^shop-web: /);
   const ofJob = { ...failure!, clusters: [], message: "bad YAML", uninstalled: ["shop-db"] };
-  expect(rowOf({ ...failed, rollout: { ...failed.rollout, failure: ofJob } }).failureMessage).toBe(
+  expect(buildMessageRow({ ...failed, rollout: { ...failed.rollout, failure: ofJob } }).failureMessage).toBe(
     "Fleet uninstalled shop-db before this error:\nbad YAML",
   );
 });
 
 test("a success names the offline clusters that it leaves out", () => {
-  const message = sampleMessage("GitRepoReady");
+  const message = createSampleMessage("GitRepoReady");
   const clusters = { ...message.rollout.clusters, offline: 1, offlineNames: ["c10"] };
-  expect(stateLabel(rowOf({ ...message, rollout: { ...message.rollout, clusters } }))).toBe("✅ Deployed; offline: c10");
+  expect(formatFullRowLabel(buildMessageRow({ ...message, rollout: { ...message.rollout, clusters } }))).toBe(
+    "✅ Deployed; offline: c10",
+  );
 });

@@ -1,9 +1,9 @@
 import { limits } from "../../limits.ts";
-import { type CommentRow, type RowDetail, failureCells, waitingDetail } from "../../message/comment/comment-row.ts";
+import { type CommentRow, type RowDetail, buildFailureCells, toWaitingDetail } from "../../message/comment/comment-row.ts";
 import type { Message, MessageRollout, NamedPullRequest } from "../../message/message.ts";
-import { asSeenByPullRequest } from "../../message/pull-request-view.ts";
-import { standingFailureIn } from "../../message/sentences/standing-failure.ts";
-import { progress } from "../../message/sentences/progress.ts";
+import { viewAsPullRequest } from "../../message/pull-request-view.ts";
+import { findPreexistingFailure } from "../../message/sentences/preexisting-failure.ts";
+import { buildProgressSentence } from "../../message/sentences/progress.ts";
 
 const states: Partial<Record<Message["event"], CommentRow["state"]>> = {
   GitRepoReady: "deployed",
@@ -12,9 +12,9 @@ const states: Partial<Record<Message["event"], CommentRow["state"]>> = {
   GitRepoRemoved: "removed",
 };
 
-export function rowOf(message: Message): CommentRow {
+export function buildMessageRow(message: Message): CommentRow {
   const { clusters, failure, changed } = message.rollout;
-  const detail = detailOf(message);
+  const detail = getRowDetail(message);
   return {
     gitRepo: `${message.gitRepo.namespace}/${message.gitRepo.name}`,
     target: message.target,
@@ -24,55 +24,56 @@ export function rowOf(message: Message): CommentRow {
     ready: clusters.ready,
     total: clusters.total,
     offline: clusters.offline,
-    ...failureCells(message.rollout),
+    ...buildFailureCells(message.rollout),
     changed,
     updatedMs: message.createdMs,
     ...(detail && { detail }),
     ...(failure?.isDrift && { isDrift: true }),
-    ...ownersIn(message),
+    ...findRowOwners(message),
     ...(message.pullRequests[0]?.isPreview && { previewOf: message.pullRequests[0], apps: message.apps }),
   };
 }
 
 /** The value of `CommentRow.detail`. */
-export function detailOf(message: Message): RowDetail | undefined {
+export function getRowDetail(message: Message): RowDetail | undefined {
   const { event, rollout } = message;
-  if (event === "GitRepoWaiting") return waitingDetail(progress(rollout));
-  if (event === "GitRepoRemoved") return keptDetail(rollout);
+  if (event === "GitRepoWaiting") return toWaitingDetail(buildProgressSentence(rollout));
+  if (event === "GitRepoRemoved") return getKeptResourcesDetail(rollout);
   if (event === "GitRepoReady" && rollout.clusters.offline > 0)
     return { kind: "offline", names: rollout.clusters.offlineNames.slice(0, limits.namesInDescriptionMax) };
-  const standing = standingFailureIn(message);
-  return standing && { kind: "standing", ...standing };
+  const preexisting = findPreexistingFailure(message);
+  return preexisting && { kind: "standing", ...preexisting };
 }
 
 /** With `keepResources`, Fleet leaves a bundle's resources running when its GitRepo or target goes. */
-export function keptDetail({ changes }: Pick<MessageRollout, "changes">): RowDetail | undefined {
+export function getKeptResourcesDetail({ changes }: Pick<MessageRollout, "changes">): RowDetail | undefined {
   const names = changes?.removed.filter((it) => it.keepsResources).map((it) => it.app?.name ?? it.name) ?? [];
   if (names.length === 0) return undefined;
   return names.length === changes?.removedCount ? { kind: "kept" } : { kind: "kept", names };
 }
 
 /** The values of `CommentRow.owners` and `changes`. */
-function ownersIn(message: Message): Pick<CommentRow, "owners" | "changes"> {
+function findRowOwners(message: Message): Pick<CommentRow, "owners" | "changes"> {
   const owners = message.pullRequests.filter((it) => isOwner(it, message)).map((it) => it.number);
   const { changes, failure } = message.rollout;
   if (owners.length === 0) return {};
   // The changes of a rollback or of a GitRepo's removal are not what its pull requests did. Nor are those of a later commit.
-  const isTheirs = !undoing.has(message.event) && failure?.standingSinceMs === undefined;
+  const isTheirs = !undoEvents.has(message.event) && failure?.standingSinceMs === undefined;
   return changes !== undefined && isTheirs ? { owners, changes } : { owners };
 }
 
-const undoing: ReadonlySet<Message["event"]> = new Set<Message["event"]>(["GitRepoRolledBack", "GitRepoRemoved"]);
+const undoEvents: ReadonlySet<Message["event"]> = new Set<Message["event"]>(["GitRepoRolledBack", "GitRepoRemoved"]);
 
 function isOwner(pullRequest: NamedPullRequest, message: Message): boolean {
-  const { changed, applied, failure } = asSeenByPullRequest(pullRequest, message).rollout;
-  if (pullRequest.impact === "none" || failure?.standingSinceMs !== undefined || failsElsewhere(message.rollout)) return false;
+  const { changed, applied, failure } = viewAsPullRequest(pullRequest, message).rollout;
+  if (pullRequest.impact === "none" || failure?.standingSinceMs !== undefined || failsInOtherBundles(message.rollout))
+    return false;
   // A commit that Fleet cannot apply changes no cluster.
   return changed || (failure !== null && !applied);
 }
 
 /** True if a new failure is known to be in bundles that the rollout left alone. A removal can break any bundle. */
-function failsElsewhere({ failure, changes }: MessageRollout): boolean {
+function failsInOtherBundles({ failure, changes }: MessageRollout): boolean {
   if (failure === null || failure.standingSinceMs !== undefined || failure.clusters.length === 0 || changes === undefined)
     return false;
   const own = new Set([...changes.added, ...changes.changed].map((it) => it.name));

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { sampleCommitStatus } from "../../../../test/support/samples/commit-status.ts";
 import { sampleGitRepo, sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
 import { streamPlayer } from "../../../../test/support/samples/stream-player.ts";
-import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
+import { getRuleMarkName } from "../../notification/resolving/context-conflicts.ts";
 import type { HostAccount } from "../../destination/account.ts";
 import type { Send } from "../../delivery/stream/effect.ts";
 
@@ -17,7 +17,7 @@ const written = (context: string, by: HostAccount) => ({
 /** A send's context, event and token name. */
 const placed = ({ rule, message }: Send) => {
   const credentials = rule.account?.credentials;
-  return [markNameOf(rule, message.gitRepo), message.event, credentials?.kind === "token" ? credentials.token.name : ""];
+  return [getRuleMarkName(rule, message.gitRepo), message.event, credentials?.kind === "token" ? credentials.token.name : ""];
 };
 const refused = { kind: "park", code: "Unauthorized", reason: "401" } as const;
 

@@ -2,13 +2,14 @@ import { expect, test } from "vitest";
 import { sampleCommitStatus } from "../../../../test/support/samples/commit-status.ts";
 import { sampleRollout, sampleRule } from "../../../../test/support/samples/rollout.ts";
 import { streamPlayer } from "../../../../test/support/samples/stream-player.ts";
-import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
+import { getRuleMarkName } from "../../notification/resolving/context-conflicts.ts";
 import type { Send } from "../../delivery/stream/effect.ts";
-import { writerOf } from "../../delivery/stream/cleanup-identity.ts";
+import { getPublicStreamKey } from "../../delivery/stream/cleanup-identity.ts";
 
 const named = (context: string) => sampleRule("commitStatus", { config: { ...sampleCommitStatus, context } });
 /** A send's context, event and results. */
-const placed = ({ rule, message }: Send) => [markNameOf(rule, message.gitRepo), message.event, message.commitResults] as const;
+const placed = ({ rule, message }: Send) =>
+  [getRuleMarkName(rule, message.gitRepo), message.event, message.commitResults] as const;
 const away = { kind: "retry", reason: "502", notBeforeMs: 0, endpointUntilMs: 0, endpoint: "answered" } as const;
 const closed = [{ commit: "a", result: "unreported" }];
 
@@ -50,7 +51,7 @@ test("if a status becomes a check run, the pending status is closed by the same 
     ["commitStatus", "GitRepoRemoved", closed],
     ["checkRun", "GitRepoReady", []],
   ]);
-  expect(new Set(sends.map((it) => writerOf(it.stream))).size).toBe(1);
+  expect(new Set(sends.map((it) => getPublicStreamKey(it.stream))).size).toBe(1);
 });
 
 const isOurs = ({ stream }: Send) => !stream.includes("left in");
@@ -82,6 +83,6 @@ test("if a context is left a second time, after a suspension, all its pending st
   report(look(sampleRollout("b", "deploying")));
   report(orphan("muted"));
   rule(named("two"));
-  const close = look(sampleRollout("b", "deploying")).find((it) => markNameOf(it.rule, it.message.gitRepo) === "one");
+  const close = look(sampleRollout("b", "deploying")).find((it) => getRuleMarkName(it.rule, it.message.gitRepo) === "one");
   expect(close?.message.commitResults.map((it) => it.commit)).toEqual(["a", "b"]);
 });

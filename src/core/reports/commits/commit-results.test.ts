@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { sampleRollout } from "../../../../test/support/samples/rollout.ts";
 import type { RelationOrUnknown } from "../../git/relation.ts";
-import { withStatesInDoubt } from "../../delivery/stream/shown-states.ts";
-import { resultOf, resultsToReport } from "./commit-results.ts";
-import { type Journal, type SeenCommit, observe } from "../../delivery/stream/journal.ts";
+import { markShownStatesUnknown } from "../../delivery/stream/shown-states.ts";
+import { getReplacedCommitResult, collectResultsToReport } from "./commit-results.ts";
+import { type Journal, type SeenCommit, observeRollout } from "../../delivery/stream/journal.ts";
 
 const turn = (commit: string, outcome: SeenCommit["outcome"], shows: SeenCommit["shows"]): SeenCommit => ({
   commit,
@@ -38,7 +38,7 @@ describe("the result of a replaced commit", () => {
     ["its relation to the failed commit is unknown", turn("?", "open", "waiting"), failed, "", "unrelated"],
     ["it has its outcome, and a diverged commit runs", turn("A", "ran", "ended"), runsC, "c", null],
   ] as const)("%s", (_, before, now, runs, result) => {
-    expect(resultOf(before, { turns: [before, now], runs, attempt: "", readyMs: 0 }, alphabetic)).toBe(result);
+    expect(getReplacedCommitResult(before, { commits: [before, now], runs, attempt: "", readyMs: 0 }, alphabetic)).toBe(result);
   });
 });
 
@@ -46,36 +46,42 @@ test.each([
   ["the same branch brought both", { ref: "main", state: "seen" }, "rewritten"],
   ["another pin brought the current one", { ref: "v1", state: "seen" }, "switched"],
 ] as const)("a pending commit has diverged, and %s", (_, visit, result) => {
-  const visits = [
+  const reflog = [
     { commit: "A", ref: "main", state: "seen" },
     { commit: "d", ...visit },
   ] as const;
   const before = turn("A", "open", "pending");
-  expect(resultOf(before, { turns: [before, opensD], runs: "", attempt: "", readyMs: 0, visits }, alphabetic)).toBe(result);
+  expect(
+    getReplacedCommitResult(before, { commits: [before, opensD], runs: "", attempt: "", readyMs: 0, reflog }, alphabetic),
+  ).toBe(result);
 });
 
 test("results are cached until the rollout history or the known git history changes", () => {
   let questions = 0;
   const relation = (base: string, head: string) => (questions++, alphabetic(base, head));
-  const journal: Journal = { turns: [turn("b", "open", "pending"), opensD], runs: "", attempt: "", readyMs: 0 };
-  const look = (seen: Journal, revision: number) => resultsToReport(seen, { isReady: false }, { relation, revision });
+  const journal: Journal = { commits: [turn("b", "open", "pending"), opensD], runs: "", attempt: "", readyMs: 0 };
+  const look = (seen: Journal, revision: number) => collectResultsToReport(seen, { isReady: false }, { relation, revision });
   const asked = [journal, journal].map((it) => (look(it, 1), questions));
   expect(asked[0]).toBeGreaterThan(0);
   expect(asked[1]).toBe(asked[0]);
   look(journal, 2);
   expect(questions).toBe(2 * (asked[0] ?? 0));
   const key = { gitRepoUid: "u", commit: "e", generation: 1, forceSyncGeneration: 0 };
-  look(observe(journal, sampleRollout(key.commit, "deploying", { key }), { seenCommitsMax: 9, now: 1 }), 2);
+  look(observeRollout(journal, sampleRollout(key.commit, "deploying", { key }), { seenCommitsMax: 9, now: 1 }), 2);
   expect(questions).toBeGreaterThan(2 * (asked[0] ?? 0));
 });
 
 test("an unacknowledged shared failure is repeated while the commit is unhealthy, and revised when it recovers", () => {
-  const turns = [turn("b", "open", "deployed"), turn("c", "ill", "ended")];
-  const unhealthy: Journal = { turns, runs: "c", attempt: "", readyMs: 1 };
-  const resultsOf = (journal: Journal, isReady: boolean) => resultsToReport(journal, { isReady }, { relation: alphabetic });
-  const attempted = withStatesInDoubt(unhealthy, "c", { mayLeavePending: false, commitResults: resultsOf(unhealthy, false) });
+  const commits = [turn("b", "open", "deployed"), turn("c", "degraded", "ended")];
+  const unhealthy: Journal = { commits, runs: "c", attempt: "", readyMs: 1 };
+  const resultsOf = (journal: Journal, isReady: boolean) =>
+    collectResultsToReport(journal, { isReady }, { relation: alphabetic });
+  const attempted = markShownStatesUnknown(unhealthy, "c", {
+    mayLeavePending: false,
+    commitResults: resultsOf(unhealthy, false),
+  });
   expect(resultsOf(attempted, false)).toEqual([{ commit: "b", result: "failed", isRevised: true }]);
   const key = { gitRepoUid: "u", commit: "c", generation: 1, forceSyncGeneration: 0 };
-  const healthy = observe(attempted, sampleRollout(key.commit, "ready", { key }), { seenCommitsMax: 9, now: 2 });
+  const healthy = observeRollout(attempted, sampleRollout(key.commit, "ready", { key }), { seenCommitsMax: 9, now: 2 });
   expect(resultsOf(healthy, true)).toEqual([{ commit: "b", result: "deployed", isRevised: true }]);
 });

@@ -1,56 +1,63 @@
-import type { RelationOf } from "../../git/relation.ts";
-import { isOfSameRef, withReturns } from "../../git/visits.ts";
+import type { RelationLookup } from "../../git/relation.ts";
+import { haveSameRef, addReflogOrder } from "../../git/reflog.ts";
 import { limits } from "../../limits.ts";
 import type { CommitResult } from "../../message/message.ts";
-import type { Knowledge } from "../../state/knowledge.ts";
-import { unsettledTurns } from "./tip.ts";
-import { type Journal, type SeenCommit, hasRun, isOpen, isWithoutSuccess, showsSuccess } from "../../delivery/stream/journal.ts";
+import type { CommitGraph } from "../../state/commit-graph.ts";
+import { listUnsettledCommits } from "./tip.ts";
+import {
+  type Journal,
+  type SeenCommit,
+  hasCommitRun,
+  isCommitOpen,
+  showsNotDeployed,
+  showsSuccess,
+} from "../../delivery/stream/journal.ts";
 
-interface Found {
+interface CachedResults {
   readonly isReady: boolean;
   readonly revision: number | undefined;
   readonly commitResults: readonly CommitResult[];
 }
 
 /** A cache, because every change of an object judges its rollout again. Valid until the journal or the git knowledge changes. */
-const found = new WeakMap<Journal, Found>();
+const resultCache = new WeakMap<Journal, CachedResults>();
 
 /**
  * Returns the changed results of all commits except Fleet's current one. Without `isReady` (the running commit is tried again, or
  * fails for a moment), "deployed" and "rolledBack" have to wait.
  */
-export function resultsToReport(
+export function collectResultsToReport(
   journal: Journal,
   { isReady }: { readonly isReady: boolean },
-  { relation, revision }: Pick<Knowledge, "relation" | "revision">,
+  { relation, revision }: Pick<CommitGraph, "relation" | "revision">,
 ): readonly CommitResult[] {
-  const known = found.get(journal);
-  if (revision !== undefined && known?.isReady === isReady && known.revision === revision) return known.commitResults;
-  const others = journal.turns.slice(0, -1);
-  const crowded = new Set(others.filter(isOpen).slice(0, -limits.replacedMax));
-  const commitResults = unsettledTurns(journal, relation).flatMap((turn): readonly CommitResult[] => {
-    if (staysUnmarked(turn)) return [];
-    const dueResult = resultOf(turn, journal, relation);
+  const cached = resultCache.get(journal);
+  if (revision !== undefined && cached?.isReady === isReady && cached.revision === revision) return cached.commitResults;
+  const others = journal.commits.slice(0, -1);
+  const overLimit = new Set(others.filter(isCommitOpen).slice(0, -limits.replacedMax));
+  const commitResults = listUnsettledCommits(journal, relation).flatMap((seenCommit): readonly CommitResult[] => {
+    if (staysUnmarked(seenCommit)) return [];
+    const dueResult = getReplacedCommitResult(seenCommit, journal, relation);
     // A further attempt at the running commit can wait for days. A pending commit then says what it waits for.
-    const ownResult = !isReady && dueResult === "deployed" && isOpen(turn) ? "waiting" : dueResult;
-    const result = ownResult === "waiting" && crowded.has(turn) ? "crowdedOut" : ownResult;
+    const ownResult = !isReady && dueResult === "deployed" && isCommitOpen(seenCommit) ? "waiting" : dueResult;
+    const result = ownResult === "waiting" && overLimit.has(seenCommit) ? "crowdedOut" : ownResult;
     // An unknown result is reported later, and does not delay the results of other commits.
     if (result === null || result === "unknownYet") return [];
     const awaitsSuccess = !isReady && (result === "deployed" || result === "rolledBack");
-    if (awaitsSuccess || !changesMark(result, turn)) return [];
-    const isRevised = mayReplaceOutcome(result, turn, journal);
+    if (awaitsSuccess || !changesMark(result, seenCommit)) return [];
+    const isRevised = mayReplaceOutcome(result, seenCommit, journal);
     // After a crash of Signalman, this mark looks like the commit's own failure, so it may stay for ever.
-    const hasFailed = result === "failed" && turn.outcome === "failed";
-    return [{ commit: turn.commit, result, ...(isRevised && { isRevised }), ...(hasFailed && { hasFailed }) }];
+    const hasFailed = result === "failed" && seenCommit.outcome === "failed";
+    return [{ commit: seenCommit.commit, result, ...(isRevised && { isRevised }), ...(hasFailed && { hasFailed }) }];
   });
-  found.set(journal, { isReady, revision, commitResults });
+  resultCache.set(journal, { isReady, revision, commitResults });
   return commitResults;
 }
 
 /** True for a commit that has no mark, and that even a rollback gives none: it never ran, or it was left out as unchanged. */
-function staysUnmarked(turn: SeenCommit): boolean {
-  const isLeftOutAsUnchanged = turn.isLeftOut === true && turn.change === "none";
-  return turn.shows === "" && (!hasRun(turn) || isLeftOutAsUnchanged);
+function staysUnmarked(seenCommit: SeenCommit): boolean {
+  const isLeftOutAsUnchanged = seenCommit.isSkipped === true && seenCommit.change === "none";
+  return seenCommit.shows === "" && (!hasCommitRun(seenCommit) || isLeftOutAsUnchanged);
 }
 
 function isSuccess(result: CommitResult["result"]): boolean {
@@ -58,21 +65,21 @@ function isSuccess(result: CommitResult["result"]): boolean {
 }
 
 /** A commit without a mark gets one only if it is rolled back. A success is not repeated. */
-function changesMark(result: CommitResult["result"], turn: SeenCommit): boolean {
-  if (turn.shows === "") return result === "rolledBack";
-  const repeatsSuccess = isSuccess(result) && showsSuccess(turn);
-  return result !== turn.shows && !repeatsSuccess;
+function changesMark(result: CommitResult["result"], seenCommit: SeenCommit): boolean {
+  if (seenCommit.shows === "") return result === "rolledBack";
+  const repeatsSuccess = isSuccess(result) && showsSuccess(seenCommit);
+  return result !== seenCommit.shows && !repeatsSuccess;
 }
 
 /**
  * The value of `CommitResult.isRevised`. Even a mark that counts as pending may show another commit's outcome, if only a part of a
  * message arrived. A commit's own failure stays.
  */
-function mayReplaceOutcome(result: CommitResult["result"], turn: SeenCommit, { turns }: Journal): boolean {
-  if (result === "rolledBack" || turn.shows === "ended") return false;
-  const failsAfterRunning = result === "failed" && turns.at(-1)?.outcome === "ill";
-  const mayShowOpposite = (isSuccess(result) || failsAfterRunning) && turn.outcome !== "failed";
-  return mayShowOpposite || !isOpen(turn);
+function mayReplaceOutcome(result: CommitResult["result"], seenCommit: SeenCommit, { commits }: Journal): boolean {
+  if (result === "rolledBack" || seenCommit.shows === "ended") return false;
+  const failsAfterRunning = result === "failed" && commits.at(-1)?.outcome === "degraded";
+  const mayShowOpposite = (isSuccess(result) || failsAfterRunning) && seenCommit.outcome !== "failed";
+  return mayShowOpposite || !isCommitOpen(seenCommit);
 }
 
 /**
@@ -81,7 +88,7 @@ function mayReplaceOutcome(result: CommitResult["result"], turn: SeenCommit, { t
  *
  * | the commit                                                    | its result                           |
  * |---------------------------------------------------------------|------------------------------------|
- * | shows that its lines did not run (`withEvidence`)             | unchanged                          |
+ * | shows that its lines did not run (`correctResultsByLedger`)             | unchanged                          |
  * | shows its own failure, and is in the running commit           | unchanged                          |
  * | is in the running commit, which is also the current one       | deployed with it                   |
  * | came in with the running commit, which has failed since       | failed with it                     |
@@ -96,37 +103,41 @@ function mayReplaceOutcome(result: CommitResult["result"], turn: SeenCommit, { t
  * | is pending, and Fleet went back to a commit that failed       | left behind (failure)              |
  * | is pending, and is in the current commit, which failed        | failed with it                     |
  */
-export function resultOf(turn: SeenCommit, journal: Journal, inGit: RelationOf): CommitResult["result"] | null | "unknownYet" {
-  const { turns, runs, visits } = journal;
-  const now = turns.at(-1);
-  if (now === undefined || isWithoutSuccess(turn)) return null;
-  const relation = withReturns(inGit, visits);
+export function getReplacedCommitResult(
+  seenCommit: SeenCommit,
+  journal: Journal,
+  inGit: RelationLookup,
+): CommitResult["result"] | null | "unknownYet" {
+  const { commits, runs, reflog } = journal;
+  const current = commits.at(-1);
+  if (current === undefined || showsNotDeployed(seenCommit)) return null;
+  const relation = addReflogOrder(inGit, reflog);
   // Ask for both relations at once, because an answer may take minutes.
-  const toNow = relation(turn.commit, now.commit);
-  const toRuns = runs === "" ? "diverged" : relation(turn.commit, runs);
-  if (toNow === "unknownYet" || toRuns === "unknownYet") return "unknownYet";
-  if (toRuns === "same" || toRuns === "ahead") return resultWithinRunning(turn, now, journal);
-  if (toRuns === "behind" && runsWell(now, journal)) return "rolledBack";
-  if (!isOpen(turn)) return null;
+  const toCurrent = relation(seenCommit.commit, current.commit);
+  const toRunning = runs === "" ? "diverged" : relation(seenCommit.commit, runs);
+  if (toCurrent === "unknownYet" || toRunning === "unknownYet") return "unknownYet";
+  if (toRunning === "same" || toRunning === "ahead") return getContainedCommitResult(seenCommit, current, journal);
+  if (toRunning === "behind" && isRunningHealthy(current, journal)) return "rolledBack";
+  if (!isCommitOpen(seenCommit)) return null;
   // A commit that was rolled back may show that already, and must not turn green before it runs again.
-  if (hasRun(turn) && toRuns !== "behind") return "ran";
-  if (toNow === "diverged") return isOfSameRef(visits, turn.commit, now.commit) ? "rewritten" : "switched";
-  if (now.outcome === "open") return "waiting";
-  if (toNow === "unknownEver") return "unrelated";
-  return toNow === "behind" ? "leftBehind" : "failed";
+  if (hasCommitRun(seenCommit) && toRunning !== "behind") return "ran";
+  if (toCurrent === "diverged") return haveSameRef(reflog, seenCommit.commit, current.commit) ? "rewritten" : "switched";
+  if (current.outcome === "open") return "waiting";
+  if (toCurrent === "unknownEver") return "unrelated";
+  return toCurrent === "behind" ? "leftBehind" : "failed";
 }
 
 /** The result of a commit that the running commit contains. `current` is Fleet's current commit. */
-function resultWithinRunning(turn: SeenCommit, current: SeenCommit, journal: Journal): CommitResult["result"] | null {
-  const { turns, runs } = journal;
-  const showsOwnFailure = turn.outcome === "failed" && turn.shows === "ended";
+function getContainedCommitResult(seenCommit: SeenCommit, current: SeenCommit, journal: Journal): CommitResult["result"] | null {
+  const { commits, runs } = journal;
+  const showsOwnFailure = seenCommit.outcome === "failed" && seenCommit.shows === "ended";
   if (showsOwnFailure) return null;
-  if (runsWell(current, journal)) return "deployed";
+  if (isRunningHealthy(current, journal)) return "deployed";
   // Commits that came in with the running commit share its failure.
-  const ranBefore = turns.findLastIndex((it) => it !== current && hasRun(it));
-  return current.commit !== runs || turns.indexOf(turn) <= ranBefore ? "ran" : "failed";
+  const ranBefore = commits.findLastIndex((it) => it !== current && hasCommitRun(it));
+  return current.commit !== runs || commits.indexOf(seenCommit) <= ranBefore ? "ran" : "failed";
 }
 
-function runsWell({ commit, outcome }: SeenCommit, { runs }: Journal): boolean {
+function isRunningHealthy({ commit, outcome }: SeenCommit, { runs }: Journal): boolean {
   return commit === runs && outcome === "ran";
 }

@@ -1,18 +1,18 @@
 import { withoutLandings } from "../../../../test/support/samples/landings.ts";
 import { expect, test } from "vitest";
-import { sampleMessage } from "../../message/sample-message.ts";
+import { createSampleMessage } from "../../message/sample-message.ts";
 import { sampleRule } from "../../../../test/support/samples/rollout.ts";
 import { limits } from "../../limits.ts";
-import { orphan, sweepOrphans, orphanKeptMs } from "./orphan.ts";
+import { orphanStream, sweepOrphans, orphanKeptMs } from "./orphan.ts";
 import { type DeliveryState, newDeliveryState, openStream } from "../../delivery/stream/state.ts";
-import type { Orphaned } from "../../delivery/stream/orphanhood.ts";
+import type { OrphanReason } from "../../delivery/stream/orphan-state.ts";
 import { changeStream } from "../../delivery/stream/change.ts";
 
 /** An orphaned stream with one waiting message. */
 function orphaned(options: {
   readonly type: "webhook" | "commitStatus";
   readonly order: "latest" | "every";
-  readonly reason: Orphaned;
+  readonly reason: OrphanReason;
 }): DeliveryState {
   const { type, order, reason } = options;
   const state = newDeliveryState("");
@@ -20,11 +20,11 @@ function orphaned(options: {
   const { notification, destination, target } = rule;
   const gitRepo = { gitRepoNamespace: "fleet-default", gitRepoName: "shop" };
   const stream = openStream(state, { notification, destination, target, ...gitRepo, subject: "" });
-  Object.assign(stream, { rule, destinationType: type, lastError: "HTTP 503", queue: [sampleMessage("GitRepoReady")] });
+  Object.assign(stream, { rule, destinationType: type, lastError: "HTTP 503", queue: [createSampleMessage("GitRepoReady")] });
   changeStream(stream, {
-    journal: { turns: [{ commit: "a", outcome: "open", shows: "pending" }], runs: "", attempt: "", readyMs: 0 },
+    journal: { commits: [{ commit: "a", outcome: "open", shows: "pending" }], runs: "", attempt: "", readyMs: 0 },
   });
-  orphan(state, { stream, reason }, 1);
+  orphanStream(state, { stream, reason }, 1);
   return state;
 }
 
@@ -75,10 +75,10 @@ test("a deleted GitRepo's pending commit is closed once history shows whether th
     { commit: "c", outcome: "ran", shows: "" },
   ] as const;
   Object.assign(stream, { destinationType: "commitStatus", journal: { turns, runs: "c", attempt: "", readyMs: 0 } });
-  orphan(state, { stream, reason: "removed", knowledge: { relation: () => "unknownYet", ...withoutLandings } }, 1);
+  orphanStream(state, { stream, reason: "removed", graph: { relation: () => "unknownYet", ...withoutLandings } }, 1);
   sweepOrphans(state, () => false, limits.giveUpMs);
   expect(state.streams.size).toBe(1);
   expect(stream.queue).toEqual([]);
-  orphan(state, { stream, reason: "removed", knowledge: { relation: () => "ahead", ...withoutLandings } }, limits.giveUpMs);
+  orphanStream(state, { stream, reason: "removed", graph: { relation: () => "ahead", ...withoutLandings } }, limits.giveUpMs);
   expect(stream.queue.map(({ commitResults }) => commitResults)).toEqual([[{ commit: "b", result: "ran" }]]);
 });

@@ -1,30 +1,30 @@
 import { limits } from "../../limits.ts";
 import type { PullRequest } from "../../git/relation.ts";
-import { composeNews } from "../../message/compose-news.ts";
+import { composeEventMessage } from "../../message/compose-event.ts";
 import type { CommitResult, Message } from "../../message/message.ts";
-import { markNameOf } from "../../notification/resolving/context-conflicts.ts";
+import { getRuleMarkName } from "../../notification/resolving/context-conflicts.ts";
 import { type HostAccount, areOnOneHost } from "../../destination/account.ts";
-import { closingConfig, isOnHost, isHostKind } from "../../destination/kinds.ts";
-import { type Rule, marksByApp } from "../../notification/rule.ts";
-import { undivided } from "../../notification/resolving/target-set.ts";
+import { buildClosingConfig, isOnHost, isHostKind } from "../../destination/kinds.ts";
+import { type Rule, hasAppScope } from "../../notification/rule.ts";
+import { buildSingleTargetSet } from "../../notification/resolving/target-set.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
-import { resultOf } from "./commit-results.ts";
-import type { Knowledge } from "../../state/knowledge.ts";
-import { forgetRefusedMarks, wasAlwaysRefused } from "./refused-marks.ts";
-import { traitsOf } from "../../destination/traits.ts";
-import { hasLeft, isGreen, isOpen, mayHaveChanged } from "../../pull-requests/ledger.ts";
-import { isAskedFor, namedPullRequests } from "../changes/pull-request-news.ts";
-import { withdrawWaiting, appendUnnumbered } from "../../delivery/stream/queue.ts";
-import { mayBePending, showsSuccess } from "../../delivery/stream/journal.ts";
+import { getReplacedCommitResult } from "./commit-results.ts";
+import type { CommitGraph } from "../../state/commit-graph.ts";
+import { dropDeniedMarks, wasAlwaysDenied } from "./denied-marks.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
+import { isEntryAbsent, isEntrySuccessful, isEntryOpen, mayHaveChanged } from "../../pull-requests/ledger.ts";
+import { isEntryWanted, resolvePullRequests } from "../changes/pull-request-updates.ts";
+import { withdrawWaitingMessages, appendUnnumbered } from "../../delivery/stream/queue.ts";
+import { listOpenCommits, showsSuccess } from "../../delivery/stream/journal.ts";
 import { type DeliveryState, closeStream, markUnsaved } from "../../delivery/stream/state.ts";
-import { isCleanup } from "../../delivery/stream/cleanup-identity.ts";
+import { isCleanupStream } from "../../delivery/stream/cleanup-identity.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
-import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
-import { type Orphaned, beginOrphanhood } from "../../delivery/stream/orphanhood.ts";
-import { stopAwaitingHost, noteConditionError, awaitGit } from "../../delivery/stream/obstacles.ts";
-import { finishByRule } from "../../delivery/stream/attachment.ts";
-import { withAllRemoved } from "../changes/since-last-run.ts";
-import { withPagesOf } from "../../message/links/commit-urls.ts";
+import { listPossiblePositions } from "../../delivery/stream/receiver-position.ts";
+import { type OrphanReason, markOrphaned } from "../../delivery/stream/orphan-state.ts";
+import { stopWaitingForHost, setConditionError, startWaitingForGit } from "../../delivery/stream/blockers.ts";
+import { setOrphanRule } from "../../delivery/stream/attachment.ts";
+import { addRemovedBundles } from "../changes/since-last-run.ts";
+import { setHostPages } from "../../message/links/commit-urls.ts";
 import { isRemovalRow } from "../../delivery/stream/rows.ts";
 
 /** The streams of a deleted Notification are kept this long, under its name. */
@@ -35,48 +35,48 @@ export const orphanKeptMs = 86_400_000;
  * was deployed"), so that no commit stays pending for ever. A moved stream closes nothing: another shard continues it. Calling
  * this again is harmless, and is needed while `awaitsGitToClose` is true.
  */
-export function orphan(state: DeliveryState, { stream, reason, knowledge = nothingKnown }: Left, now: number): void {
+export function orphanStream(state: DeliveryState, { stream, reason, graph = emptyGraph }: OrphanOptions, now: number): void {
   // If the stream resumes, its wait for git history starts again.
-  stopAwaitingHost(stream);
+  stopWaitingForHost(stream);
   if (stream.orphanedFor !== reason) {
-    beginOrphanhood(stream, reason, now);
-    noteConditionError(stream, "");
+    markOrphaned(stream, reason, now);
+    setConditionError(stream, "");
     // The GitRepo's new shard waits for this write.
     markUnsaved(state, stream, { isUrgent: reason === "moved", now });
   }
-  const { marksCommits, keepsRow } = traitsOf(stream.destinationType);
+  const { marksCommits, keepsRow } = getDestinationTraits(stream.destinationType);
   if (reason === "moved" || !(marksCommits || keepsRow)) return;
-  if (marksCommits && (stream.rule === null || hasMarkPlaceChanged(stream, stream.rule)))
-    finishByRule(stream, closingRule(stream, accountFor(stream)));
-  if (marksCommits && reason === "unreported" && forgetRefusedMarks(stream)) markUnsaved(state, stream, { isUrgent: false, now });
+  if (marksCommits && (stream.rule === null || hasMarkLocationChanged(stream, stream.rule)))
+    setOrphanRule(stream, buildClosingRule(stream, selectAccount(stream)));
+  if (marksCommits && reason === "unreported" && dropDeniedMarks(stream)) markUnsaved(state, stream, { isUrgent: false, now });
   else if (stream.queue.some((it) => it.event === "GitRepoRemoved")) return;
-  if (marksCommits) withdrawWaiting(stream);
-  const commitResults = marksCommits ? closingResults({ stream, reason, knowledge }) : [];
-  const pullRequests = keepsRow ? leftPullRequests({ stream, reason, knowledge }) : [];
+  if (marksCommits) withdrawWaitingMessages(stream);
+  const commitResults = marksCommits ? getClosingResults({ stream, reason, graph }) : [];
+  const pullRequests = keepsRow ? listPullRequestsToClose({ stream, reason, graph }) : [];
   if (commitResults === null || pullRequests === null) {
-    awaitGit(stream, now);
+    startWaitingForGit(stream, now);
     return;
   }
   if (commitResults.length === 0 && pullRequests.length === 0) return;
-  appendUnnumbered(stream, closingMessage(stream, { commitResults, pullRequests }, now));
+  appendUnnumbered(stream, buildClosingMessage(stream, { commitResults, pullRequests }, now));
   state.active.add(stream);
 }
 
-interface Left {
+interface OrphanOptions {
   readonly stream: StreamState;
-  readonly reason: Orphaned;
+  readonly reason: OrphanReason;
   /** Used only if the GitRepo, or its last cluster, is gone. */
-  readonly knowledge?: Knowledge;
+  readonly graph?: CommitGraph;
 }
 
-const nothingKnown: Knowledge = {
+const emptyGraph: CommitGraph = {
   relation: () => "unknownEver",
   landings: () => "unknownEver",
   pullRequest: () => "unknownEver",
 };
 
 /** True if the GitRepo no longer deploys anything to the target. */
-function isGone(reason: Orphaned | ""): boolean {
+function isGone(reason: OrphanReason | ""): boolean {
   return reason === "removed" || reason === "vacant";
 }
 
@@ -84,22 +84,24 @@ function isGone(reason: Orphaned | ""): boolean {
  * The results that close the marks; null: not known yet. If the GitRepo was deleted, the mark of a commit that ran still says so,
  * even if it ran only within a newer commit.
  */
-function closingResults({ stream, reason, knowledge }: Required<Left>): readonly CommitResult[] | null {
+function getClosingResults({ stream, reason, graph }: Required<OrphanOptions>): readonly CommitResult[] | null {
   const { journal, destinationType } = stream;
-  const open = mayBePending(journal);
-  const isLeft = isGone(reason) && traitsOf(destinationType).showsEnvironment;
-  const active = isLeft ? journal.turns.filter((it) => it.shows !== "deployed" && showsSuccess(it)).slice(-1) : [];
-  const commitResults = open.map(({ commit, ...turn }): { commit: string; result: CommitResult["result"] | "unknownYet" } => {
-    if (reason !== "removed") return { commit, result: "unreported" };
-    const result = resultOf({ commit, ...turn }, journal, knowledge.relation);
-    if (result === "unknownYet") return { commit, result };
-    const hasRun = result === "deployed" || result === "ran";
-    return { commit, result: !hasRun ? "removed" : isLeft ? "gone" : "ran" };
-  });
+  const open = listOpenCommits(journal);
+  const deactivates = isGone(reason) && getDestinationTraits(destinationType).showsEnvironment;
+  const active = deactivates ? journal.commits.filter((it) => it.shows !== "deployed" && showsSuccess(it)).slice(-1) : [];
+  const commitResults = open.map(
+    ({ commit, ...seenCommit }): { commit: string; result: CommitResult["result"] | "unknownYet" } => {
+      if (reason !== "removed") return { commit, result: "unreported" };
+      const result = getReplacedCommitResult({ commit, ...seenCommit }, journal, graph.relation);
+      if (result === "unknownYet") return { commit, result };
+      const hasRun = result === "deployed" || result === "ran";
+      return { commit, result: !hasRun ? "removed" : deactivates ? "gone" : "ran" };
+    },
+  );
   // A status by app may be pending on a commit that Fleet skipped, which the journal does not have.
-  const skipped = stream.rule !== null && marksByApp(stream.rule) ? stream.ledger.entries : [];
+  const skipped = stream.rule !== null && hasAppScope(stream.rule) ? stream.ledger.entries : [];
   for (const { commit, state } of skipped)
-    if (state.word === "open" && journal.turns.every((it) => it.commit !== commit))
+    if (state.status === "open" && journal.commits.every((it) => it.commit !== commit))
       commitResults.push({ commit, result: reason === "removed" ? "removed" : "unreported" });
   const known = commitResults.filter((it): it is CommitResult => it.result !== "unknownYet");
   return known.length < commitResults.length
@@ -108,17 +110,17 @@ function closingResults({ stream, reason, knowledge }: Required<Left>): readonly
 }
 
 /** The pull requests of the last reported commit, whose comments still say deployed or in progress. null: not known yet. */
-function leftPullRequests({ stream, reason, knowledge }: Required<Left>): readonly PullRequest[] | null {
+function listPullRequestsToClose({ stream, reason, graph }: Required<OrphanOptions>): readonly PullRequest[] | null {
   const { acknowledged, row, rule, ledger } = stream;
   if (!isGone(reason) || acknowledged === null || row === null || row.state === "removed" || rule === null) return [];
   // The pull request that emptied the target shows the removal already, and earlier pull requests keep their rows.
   if (isRemovalRow(row)) return [];
   if (row.previewOf !== undefined) return [row.previewOf];
   const shown = ledger.entries.filter((it) => {
-    if (hasLeft(it) || it.isLeftOut === true || !isAskedFor(it, rule)) return false;
-    return isOpen(it.state) ? mayHaveChanged(it) : isGreen(it.state) && it.state.commit === acknowledged.commit;
+    if (isEntryAbsent(it) || it.isFilteredOut === true || !isEntryWanted(it, rule)) return false;
+    return isEntryOpen(it.state) ? mayHaveChanged(it) : isEntrySuccessful(it.state) && it.state.commit === acknowledged.commit;
   });
-  return namedPullRequests(shown, knowledge)?.map(({ state: _state, ...it }) => it) ?? null;
+  return resolvePullRequests(shown, graph)?.map(({ state: _state, ...it }) => it) ?? null;
 }
 
 /** True while an orphan needs an answer about git history before it can close its marks or comment rows. */
@@ -127,9 +129,9 @@ export function awaitsGitToClose({ orphanedFor, awaitsGitSinceMs }: StreamState)
 }
 
 /** True if the rule's destination type or mark name differs from the one that the stream used last. */
-export function hasMarkPlaceChanged({ identity, destinationType, markName }: StreamState, rule: Rule): boolean {
+export function hasMarkLocationChanged({ identity, destinationType, markName }: StreamState, rule: Rule): boolean {
   const gitRepo = { namespace: identity.gitRepoNamespace, name: identity.gitRepoName, branch: "", revision: "" };
-  return destinationType !== rule.config.type || (markName !== "" && markName !== markNameOf(rule, gitRepo));
+  return destinationType !== rule.config.type || (markName !== "" && markName !== getRuleMarkName(rule, gitRepo));
 }
 
 /**
@@ -138,8 +140,8 @@ export function hasMarkPlaceChanged({ identity, destinationType, markName }: Str
  */
 export function setFinalRule(rule: Rule | null, stream: StreamState): void {
   const sendsFinalMessage = stream.orphanedFor === "removed" || (stream.orphanedFor === "" && stream.rule !== null);
-  finishByRule(stream, rule);
-  if (!sendsFinalMessage && rule?.order === "latest") withdrawWaiting(stream);
+  setOrphanRule(stream, rule);
+  if (!sendsFinalMessage && rule?.order === "latest") withdrawWaitingMessages(stream);
 }
 
 /**
@@ -154,12 +156,12 @@ export function sweepOrphans(
 ): DeliveryEffect[] {
   const effects: DeliveryEffect[] = [];
   const { changed, ends } = state.orphans;
-  for (const stream of ends.due(now)) changed.add(stream);
+  for (const stream of ends.listDue(now)) changed.add(stream);
   for (const stream of changed) {
     changed.delete(stream);
-    const endMs = stream.orphanedFor === "moved" && isInAnotherShard(stream) ? Infinity : endMsOf(stream);
-    if (endMs > now) {
-      ends.replace(stream, endMs);
+    const expiryMs = stream.orphanedFor === "moved" && isInAnotherShard(stream) ? Infinity : getExpiryMs(stream);
+    if (expiryMs > now) {
+      ends.replace(stream, expiryMs);
       continue;
     }
     if (isStillReporting(stream)) effects.push(...abandon(stream));
@@ -169,22 +171,24 @@ export function sweepOrphans(
 }
 
 /** The time from which the stream can be forgotten; Infinity if it must change first. */
-function endMsOf(stream: StreamState): number {
-  if (stream.orphanedFor === "" || isKept(stream) || stream.front.phase === "sending") return Infinity;
-  const isDone = isCleanup(stream.identity) ? isClosed(stream) : stream.orphanedFor === "removed" && isFullyReported(stream);
+function getExpiryMs(stream: StreamState): number {
+  if (stream.orphanedFor === "" || isKept(stream) || stream.head.phase === "sending") return Infinity;
+  const isDone = isCleanupStream(stream.identity)
+    ? isClosed(stream)
+    : stream.orphanedFor === "removed" && isFullyReported(stream);
   const keptUntilMs = isDone ? 0 : stream.orphanedMs + (isStillReporting(stream) ? limits.giveUpMs : orphanKeptMs);
-  // A recreated stream starts numbering at the current second (`nextSequence`), and must not reuse a number.
+  // A recreated stream starts numbering at the current second (`takeNextSequence`), and must not reuse a number.
   return Math.max(keptUntilMs, (stream.sequence + 1) * 1_000);
 }
 
-/** True if the GitRepo and the rule still exist, which bounds such streams. They may resume; learn.ts gives up old messages. */
+/** True if the GitRepo and the rule still exist, which bounds such streams. They may resume; send-result.ts gives up old messages. */
 function isKept({ orphanedFor, identity }: StreamState): boolean {
   return orphanedFor === "muted" || orphanedFor === "suspended" || (orphanedFor === "vacant" && identity.subject === "");
 }
 
 /** An empty queue is not enough: after a restart, pending marks are known before their closing message is queued. */
 function isClosed(stream: StreamState): boolean {
-  return stream.queue.length === 0 && mayBePending(stream.journal).length === 0;
+  return stream.queue.length === 0 && listOpenCommits(stream.journal).length === 0;
 }
 
 /** True if the orphan still tries to send its last messages or to close marks. Other orphans only keep their queue. */
@@ -193,32 +197,32 @@ function isStillReporting(stream: StreamState): boolean {
   const sendsFinalMessage = orphanedFor === "removed" || orphanedFor === "vacant";
   return (
     (queue.length > 0 || awaitsGitToClose(stream)) &&
-    (sendsFinalMessage || (orphanedFor === "unreported" && traitsOf(destinationType).marksCommits))
+    (sendsFinalMessage || (orphanedFor === "unreported" && getDestinationTraits(destinationType).marksCommits))
   );
 }
 
 function abandon(stream: StreamState): DeliveryEffect[] {
   const { key, rule, queue, destinationType, lastError: reason } = stream;
   // Nothing is lost if there is no mark to close, or if the messages were not tried because their rule is suspended.
-  if (rule === null || (traitsOf(destinationType).marksCommits ? wasAlwaysRefused(stream) : rule.suspended)) return [];
+  if (rule === null || (getDestinationTraits(destinationType).marksCommits ? wasAlwaysDenied(stream) : rule.suspended)) return [];
   return queue.map((message) => ({ kind: "note", note: { kind: "abandoned", stream: key, message, rule, reason } }));
 }
 
 function isFullyReported(stream: StreamState): boolean {
   const { queue, acknowledged, destinationType } = stream;
-  const { marksCommits, keepsRow } = traitsOf(destinationType);
+  const { marksCommits, keepsRow } = getDestinationTraits(destinationType);
   const hasClosed = acknowledged?.event === "GitRepoRemoved" && (marksCommits || keepsRow);
   return queue.length === 0 && !hasClosed && !awaitsGitToClose(stream);
 }
 
 /** Prefers the destination's current account, if it is on the same server: a replaced token would be refused. */
-function accountFor({ rule, account }: StreamState): HostAccount | null {
+function selectAccount({ rule, account }: StreamState): HostAccount | null {
   const isReplaced = rule !== null && isOnHost(rule.config) && areOnOneHost([rule.account, account]);
   return isReplaced ? rule.account : account;
 }
 
 /** A minimal rule for closing marks. The real rule may be gone after a restart, or may write to another place now. */
-function closingRule(
+function buildClosingRule(
   { identity: { notification, destination, target }, destinationType, markName }: StreamState,
   account: HostAccount | null,
 ): Rule {
@@ -233,30 +237,30 @@ function closingRule(
     creationMs: 0,
     destination,
     target,
-    targets: undivided(standards),
+    targets: buildSingleTargetSet(standards),
     events: new Set(["GitRepoRemoved"]),
     when: null,
     unchanged: "report",
     order: "latest",
     ...standards,
     suspended: false,
-    config: closingConfig(destinationType, markName),
+    config: buildClosingConfig(destinationType, markName),
     account,
   };
 }
 
 /** The last message of an orphan. It names the last reported commit, so the receiver's commit does not change. */
-export function closingMessage(
+export function buildClosingMessage(
   stream: StreamState,
-  moved: Pick<Message, "commitResults" | "pullRequests">,
+  updates: Pick<Message, "commitResults" | "pullRequests">,
   now: number,
 ): Message {
-  const { commit = "", epoch = 0, rolledBackFrom = "" } = possiblePositions(stream).at(-1) ?? {};
+  const { commit = "", epoch = 0, rolledBackFrom = "" } = listPossiblePositions(stream).at(-1) ?? {};
   const { gitRepoNamespace: namespace, gitRepoName: name, target } = stream.identity;
   const gitRepo = { uid: stream.gitRepoUid, namespace, name, repo: stream.repo, branch: "", revision: "", app: stream.app };
   const key = { gitRepoUid: gitRepo.uid, commit, generation: 0, forceSyncGeneration: 0 };
-  const message = composeNews({ event: "GitRepoRemoved", target, gitRepo, key, startedMs: 0, failure: "" }, now);
-  const told = withPagesOf(stream.rule, isGone(stream.orphanedFor) ? withAllRemoved(message, stream.journal) : message);
+  const message = composeEventMessage({ event: "GitRepoRemoved", target, gitRepo, key, startedMs: 0, failure: "" }, now);
+  const completed = setHostPages(stream.rule, isGone(stream.orphanedFor) ? addRemovedBundles(message, stream.journal) : message);
   // Keep `rolledBackFrom`: an unfinished rollback must still be reported if the stream resumes.
-  return { ...told, epoch, previousCommit: commit, rolledBackFrom, ...moved };
+  return { ...completed, epoch, previousCommit: commit, rolledBackFrom, ...updates };
 }

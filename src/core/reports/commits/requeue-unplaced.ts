@@ -1,11 +1,11 @@
-import { admit } from "../../git/admit.ts";
-import { withReturns } from "../../git/visits.ts";
+import { admitCommit } from "../../git/admit.ts";
+import { addReflogOrder } from "../../git/reflog.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { Knowledge } from "../../state/knowledge.ts";
-import { enqueue, dropUnplaced } from "../../delivery/stream/queue.ts";
-import { receivedBy } from "../../delivery/stream/received.ts";
+import type { CommitGraph } from "../../state/commit-graph.ts";
+import { addToQueue, dropMessagesToRequeue } from "../../delivery/stream/queue.ts";
+import { predictReceived } from "../../delivery/stream/received.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
-import { possiblePositions, positionOf } from "../../delivery/stream/receiver-position.ts";
+import { listPossiblePositions, getMessagePosition } from "../../delivery/stream/receiver-position.ts";
 
 /**
  * Queues `StreamState.unplaced` behind the former Lease holder's messages, oldest first, with updated relations and pull
@@ -13,24 +13,24 @@ import { possiblePositions, positionOf } from "../../delivery/stream/receiver-po
  * rollback. Stops at the first message whose git history is not known yet. Returns the number of messages that fell off the
  * queue.
  */
-export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: Rule }, knowledge: Knowledge): number {
-  const { visits } = stream.journal;
-  const order = withReturns(knowledge.relation, visits);
+export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: Rule }, graph: CommitGraph): number {
+  const { reflog } = stream.journal;
+  const order = addReflogOrder(graph.relation, reflog);
   let overflowed = 0;
-  for (let [message] = stream.unplaced; message !== undefined; [message] = stream.unplaced) {
-    const { commit, rolledBackFrom } = positionOf(message);
-    const received = receivedBy(stream, rule);
-    const admission = admit({ seen: possiblePositions(received), candidate: { commit, wanted: true } }, (base) =>
+  for (let [message] = stream.toRequeue; message !== undefined; [message] = stream.toRequeue) {
+    const { commit, rolledBackFrom } = getMessagePosition(message);
+    const received = predictReceived(stream, rule);
+    const admission = admitCommit({ seen: listPossiblePositions(received), candidate: { commit, wanted: true } }, (base) =>
       order(base, commit),
     );
     if (admission.kind !== "admit") break;
-    dropUnplaced(stream, 1);
+    dropMessagesToRequeue(stream, 1);
     if (admission.relation === "behind" && admission.base !== rolledBackFrom) continue;
     const { relation, epoch, base: previousCommit } = admission;
     const isListed = (number: number) =>
       stream.queue.some((it) => it.event === "GitRepoReady" && it.pullRequests.some((other) => other.number === number));
     const pullRequests = message.pullRequests.filter((it) => message.event === "GitRepoRolledBack" || !isListed(it.number));
-    overflowed += enqueue(stream, rule, { ...message, pullRequests, relation, epoch, previousCommit }).overflowed;
+    overflowed += addToQueue(stream, rule, { ...message, pullRequests, relation, epoch, previousCommit }).overflowed;
   }
   return overflowed;
 }

@@ -4,7 +4,7 @@ import { sampleClusters, sampleRollout, sampleRule } from "../../../../test/supp
 import { streamPlayer } from "../../../../test/support/samples/stream-player.ts";
 import { limits } from "../../limits.ts";
 import type { Send } from "../../delivery/stream/effect.ts";
-import type { Knowledge } from "../../state/knowledge.ts";
+import type { CommitGraph } from "../../state/commit-graph.ts";
 
 /** The final number of failed clusters. */
 function failedOn(failed: number) {
@@ -38,7 +38,7 @@ test("a failure that spreads edits the comments of a hundred pull requests once 
   const pullRequests = Array.from({ length: 100 }, (_, number) => {
     return { number: number + 1, title: "", url: "", headSha: "", mergeCommit: "" };
   });
-  const knowledge: Knowledge = { relation: () => "ahead", ...listing(() => pullRequests) };
+  const knowledge: CommitGraph = { relation: () => "ahead", ...listing(() => pullRequests) };
   const { look, answer } = streamPlayer("pullRequestComment", knowledge);
   look(sampleRollout("a", "ready"));
   let rounds = 0;
@@ -67,7 +67,7 @@ function recoveredWhileSending() {
 test("a text that is outdated when it arrives causes a new judgement without any other change", () => {
   const { answer, stream, state } = recoveredWhileSending();
   answer(stream);
-  expect(state().toJudge.size).toBe(1);
+  expect(state().toEvaluate.size).toBe(1);
 });
 
 type Player = ReturnType<typeof recoveredWhileSending>;

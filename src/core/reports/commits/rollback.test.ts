@@ -3,10 +3,10 @@ import { expect, test } from "vitest";
 import { sampleRollout } from "../../../../test/support/samples/rollout.ts";
 import { streamPlayer } from "../../../../test/support/samples/stream-player.ts";
 import type { RolloutPhase } from "../../verdict/rollout.ts";
-import type { Knowledge } from "../../state/knowledge.ts";
+import type { CommitGraph } from "../../state/commit-graph.ts";
 
 /** Commits are named in their order. */
-const line: Knowledge = {
+const line: CommitGraph = {
   relation: (base, head) => (base === head ? "same" : base < head ? "ahead" : "behind"),
   ...withoutLandings,
 };

@@ -1,13 +1,13 @@
 import type { Admitted } from "../../git/admit.ts";
 import { isOnHost } from "../../destination/kinds.ts";
-import { helmOpNameOf } from "../../fleet/helm-op.ts";
-import { isReturn, withReturns } from "../../git/visits.ts";
-import type { KnowledgeWithDeadline } from "../git-deadline.ts";
-import type { Knowledge } from "../../state/knowledge.ts";
-import type { Draft } from "../pass.ts";
-import { wasDeployed } from "../../delivery/stream/event-meaning.ts";
-import type { Received } from "../../delivery/stream/received.ts";
-import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
+import { getHelmOpName } from "../../fleet/helm-op.ts";
+import { isRollbackInReflog, addReflogOrder } from "../../git/reflog.ts";
+import type { GraphWithDeadline } from "../git-deadline.ts";
+import type { CommitGraph } from "../../state/commit-graph.ts";
+import type { MessageParams } from "../context.ts";
+import { impliesDeployed } from "../../delivery/stream/event-meaning.ts";
+import type { ReceivedState } from "../../delivery/stream/received.ts";
+import { listPossiblePositions } from "../../delivery/stream/receiver-position.ts";
 
 /** A rollout of an older commit than the receiver saw. */
 export interface Rollback {
@@ -22,42 +22,42 @@ export interface Rollback {
  * cannot be asked at all, a pin back to a commit that ran before is "behind" too. That does not apply during an outage, because
  * the host may yet say that the commit is the newer one.
  */
-export function orderOf(
-  { rule, rollout: { gitRepo, wanted }, journal: { visits } }: Pick<Draft, "rule" | "rollout" | "journal">,
-  knowledge: KnowledgeWithDeadline,
-): Knowledge["relation"] {
-  const known = withReturns(knowledge.relation, visits);
-  const isPin = wanted && gitRepo.revision !== "" && helmOpNameOf(gitRepo.name) === null;
-  if (!isPin || knowledge.isElsewhere !== true || isOnHost(rule.config)) return known;
+export function createCommitOrder(
+  { rule, rollout: { gitRepo, wanted }, journal: { reflog } }: Pick<MessageParams, "rule" | "rollout" | "journal">,
+  graph: GraphWithDeadline,
+): CommitGraph["relation"] {
+  const reflogOrder = addReflogOrder(graph.relation, reflog);
+  const isPin = wanted && gitRepo.revision !== "" && getHelmOpName(gitRepo.name) === null;
+  if (!isPin || graph.isElsewhere !== true || isOnHost(rule.config)) return reflogOrder;
   return (base, head) => {
-    const relation = known(base, head);
-    return relation === "unknownEver" && !knowledge.hasGuessed && isReturn(visits, base, head) ? "behind" : relation;
+    const relation = reflogOrder(base, head);
+    return relation === "unknownEver" && !graph.hasGuessed && isRollbackInReflog(reflog, base, head) ? "behind" : relation;
   };
 }
 
 /**
  * Finds the newer commit that the receiver saw before a rollback. The rollback may have begun with an earlier rollout: it applies
  * until a commit is reported that is not behind the newer one (docs/reference/guarantees-in-detail.md#order). `relation` counts a
- * return as "behind" (`orderOf`). null: not known yet.
+ * return as "behind" (`createCommitOrder`). null: not known yet.
  */
-export function rollbackOf(
-  received: Received,
+export function detectRollback(
+  received: ReceivedState,
   admission: Admitted & { commit: string },
-  knowledge: Pick<Knowledge, "relation">,
+  graph: Pick<CommitGraph, "relation">,
 ): Rollback | null {
-  const positions = possiblePositions(received);
+  const positions = listPossiblePositions(received);
   const { acknowledged } = received;
-  const hasEnded = (from: string) => acknowledged?.rolledBackFrom === from && wasDeployed(acknowledged.event);
+  const hasEnded = (from: string) => acknowledged?.rolledBackFrom === from && impliesDeployed(acknowledged.event);
   if (admission.relation === "behind") {
     // If an unfinished rollback goes further back, report it from its first start, so that it covers all removed commits.
-    const began = positions.findLast((it) => it.commit === admission.base)?.rolledBackFrom ?? "";
-    const toBegan = began === "" || hasEnded(began) ? null : knowledge.relation(began, admission.commit);
-    if (toBegan === "unknownYet") return null;
-    return { from: toBegan === "behind" ? began : admission.base, isOpen: true };
+    const startCommit = positions.findLast((it) => it.commit === admission.base)?.rolledBackFrom ?? "";
+    const toStart = startCommit === "" || hasEnded(startCommit) ? null : graph.relation(startCommit, admission.commit);
+    if (toStart === "unknownYet") return null;
+    return { from: toStart === "behind" ? startCommit : admission.base, isOpen: true };
   }
   const from = positions.at(-1)?.rolledBackFrom ?? "";
   if (from === "") return { from: "", isOpen: false };
-  const relation = knowledge.relation(from, admission.commit);
+  const relation = graph.relation(from, admission.commit);
   if (relation === "unknownYet") return null;
   if (relation !== "behind") return { from: "", isOpen: false };
   return { from, isOpen: !hasEnded(from) };

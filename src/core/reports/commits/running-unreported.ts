@@ -1,15 +1,15 @@
 import type { Message } from "../../message/message.ts";
 import type { EventType, Rule } from "../../notification/rule.ts";
-import type { Knowledge } from "../../state/knowledge.ts";
-import { traitsOf } from "../../destination/traits.ts";
-import { meansDeployed } from "../../delivery/stream/event-meaning.ts";
-import { type Received, endFailure, endAcknowledged, runUnreported } from "../../delivery/stream/received.ts";
+import type { CommitGraph } from "../../state/commit-graph.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
+import { isDeployedEvent } from "../../delivery/stream/event-meaning.ts";
+import { type ReceivedState, clearOpenFailure, endAcknowledged, setRunningUnreported } from "../../delivery/stream/received.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
-import { type ReceiverPosition, positionAfter } from "../../delivery/stream/receiver-position.ts";
-import type { Pass } from "../pass.ts";
-import { amendLast } from "../../delivery/stream/queue.ts";
-import { endThreadOfFailure } from "../../delivery/stream/thread.ts";
-import { forgetAlerted } from "../../delivery/stream/alerted.ts";
+import { type ReceiverPosition, getFinalPosition } from "../../delivery/stream/receiver-position.ts";
+import type { ReportContext } from "../context.ts";
+import { amendLastMessage } from "../../delivery/stream/queue.ts";
+import { endFailureThread } from "../../delivery/stream/thread.ts";
+import { clearAlertedReceivers } from "../../delivery/stream/alerted-receivers.ts";
 
 // Events that a receiver did not ask for still change its position, and the next message is compared with that position.
 
@@ -17,16 +17,16 @@ import { forgetAlerted } from "../../delivery/stream/alerted.ts";
  * Counts a success that the receiver did not ask for as reported, so that the next failure is news again. If the receiver got no
  * message about this commit, its position stays, and the commit becomes `runningUnreported`. Returns true if the stream changed.
  */
-export function noteReady({ stream, rule, rollout }: Pass): boolean {
-  const position = lastPosition(stream, rule);
-  const isRecovered = position?.commit === rollout.key.commit && !meansDeployed(position.event);
+export function recordFilteredSuccess({ stream, rule, rollout }: ReportContext): boolean {
+  const position = getLastPosition(stream, rule);
+  const isRecovered = position?.commit === rollout.key.commit && !isDeployedEvent(position.event);
   const running = position?.commit === rollout.key.commit ? "" : rollout.key.commit;
-  const isNoted = ((lastKeptMessage(stream, rule) ?? stream).runningUnreported ?? "") === running && !isRecovered;
-  if (traitsOf(stream.destinationType).marksCommits || isNoted) return false;
-  endFailure(stream);
-  forgetAlerted(stream);
-  if (lastKeptMessage(stream, rule) === undefined) endThreadOfFailure(stream);
-  noteRunningUnreported(stream, rule, running);
+  const isRecorded = ((getLastKeptMessage(stream, rule) ?? stream).runningUnreported ?? "") === running && !isRecovered;
+  if (getDestinationTraits(stream.destinationType).marksCommits || isRecorded) return false;
+  clearOpenFailure(stream);
+  clearAlertedReceivers(stream);
+  if (getLastKeptMessage(stream, rule) === undefined) endFailureThread(stream);
+  recordRunningUnreported(stream, rule, running);
   if (isRecovered) endWithoutReport(stream, rule, "GitRepoReady");
   return true;
 }
@@ -35,13 +35,13 @@ export function noteReady({ stream, rule, rollout }: Pass): boolean {
  * Treats the unreported running commit as acknowledged, unless `commit` is the same or is known to descend from it. `attempt` is
  * the attempt that was last seen ready.
  */
-export function withRunningUnreported(
-  received: Received,
+export function applyRunningUnreported(
+  received: ReceivedState,
   { commit, attempt }: { commit: string; attempt: string },
-  knowledge: Knowledge,
-): Received {
+  graph: CommitGraph,
+): ReceivedState {
   const { runningUnreported, acknowledged } = received;
-  if (runningUnreported === "" || runningUnreported === commit || knowledge.relation(runningUnreported, commit) === "ahead")
+  if (runningUnreported === "" || runningUnreported === commit || graph.relation(runningUnreported, commit) === "ahead")
     return received;
   const position = {
     epoch: acknowledged?.epoch ?? 0,
@@ -55,14 +55,14 @@ export function withRunningUnreported(
 }
 
 /** The last queued message that will not be withdrawn, if any. Under `latest`, waiting messages are withdrawn. */
-function lastKeptMessage({ queue, front }: StreamState, rule: Rule): Message | undefined {
-  return rule.order === "every" || front.phase === "sending" ? queue.at(-1) : undefined;
+function getLastKeptMessage({ queue, head }: StreamState, rule: Rule): Message | undefined {
+  return rule.order === "every" || head.phase === "sending" ? queue.at(-1) : undefined;
 }
 
-/** The receiver's position after `lastKeptMessage` is delivered. */
-function lastPosition(stream: StreamState, rule: Rule): ReceiverPosition | null {
-  const last = lastKeptMessage(stream, rule);
-  return last === undefined ? stream.acknowledged : positionAfter(last);
+/** The receiver's position after `getLastKeptMessage` is delivered. */
+function getLastPosition(stream: StreamState, rule: Rule): ReceiverPosition | null {
+  const last = getLastKeptMessage(stream, rule);
+  return last === undefined ? stream.acknowledged : getFinalPosition(last);
 }
 
 /**
@@ -70,15 +70,15 @@ function lastPosition(stream: StreamState, rule: Rule): ReceiverPosition | null 
  * again, it is news. Returns true if this changed the stream.
  */
 export function endWithoutReport(stream: StreamState, rule: Rule, event: EventType): boolean {
-  const position = lastPosition(stream, rule);
+  const position = getLastPosition(stream, rule);
   if (position === null || position.event === event) return false;
-  if (lastKeptMessage(stream, rule) === undefined) endAcknowledged(stream, event);
-  else amendLast(stream, { endedIn: event });
+  if (getLastKeptMessage(stream, rule) === undefined) endAcknowledged(stream, event);
+  else amendLastMessage(stream, { endedIn: event });
   return true;
 }
 
 /** Records the unreported running commit ("": none) on the last message to be sent, or else on the stream. */
-function noteRunningUnreported(stream: StreamState, rule: Rule, commit: string): void {
-  if (lastKeptMessage(stream, rule) === undefined) runUnreported(stream, commit);
-  else amendLast(stream, { runningUnreported: commit });
+function recordRunningUnreported(stream: StreamState, rule: Rule, commit: string): void {
+  if (getLastKeptMessage(stream, rule) === undefined) setRunningUnreported(stream, commit);
+  else amendLastMessage(stream, { runningUnreported: commit });
 }

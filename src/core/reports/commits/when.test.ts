@@ -5,8 +5,8 @@ import { step } from "../../../../test/support/samples/step-delivery.ts";
 import type { Message } from "../../message/message.ts";
 import { compileCondition } from "../../notification/conditions/condition.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
-import { consider } from "./consider.ts";
-import type { Knowledge } from "../../state/knowledge.ts";
+import { reconcileStream } from "./reconcile-stream.ts";
+import type { CommitGraph } from "../../state/commit-graph.ts";
 import type { Send } from "../../delivery/stream/effect.ts";
 import { newDeliveryState } from "../../delivery/stream/state.ts";
 
@@ -32,8 +32,8 @@ function player(when: string) {
     error: () => [...state.streams.values()][0]?.conditionError,
     look: (rollout: Rollout) => {
       now += 60_000;
-      const knowledge: Knowledge = { relation: () => "ahead", ...withoutLandings };
-      const { isReportDue } = consider(state, { rule, rollout, memory: "", knowledge }, now);
+      const graph: CommitGraph = { relation: () => "ahead", ...withoutLandings };
+      const { isReportDue } = reconcileStream(state, { rule, rollout, memory: "", graph }, now);
       return {
         reported: feed(null).map((it) => `${it.message.event} ${it.message.commit}, sequence ${placeOf(it.message)}`),
         isReportDue,

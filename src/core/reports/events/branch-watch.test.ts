@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { projectGitRepo } from "../../fleet/project-git-repo.ts";
-import { repositoryPolicy } from "../../notification/resolving/repository-policy.ts";
+import { createRepositoryPolicy } from "../../notification/resolving/repository-policy.ts";
 import { newMemory } from "../../verdict/tracking/memory.ts";
 import { newCoreState } from "../../state/core-state.ts";
-import { explainedByPollingMs, watchHead } from "./branch-watch.ts";
+import { getPollingDelayMs, watchBranchHead } from "./branch-watch.ts";
 
 function gitRepoWith(spec: object, namespace = "fleet-default") {
   const metadata = { uid: "shop", namespace, name: "shop" };
@@ -16,7 +16,7 @@ test.each([
   [{ pollingInterval: "61m" }, 0],
   [{ pollingInterval: "1h", disablePolling: true }, 0],
 ])("polling with %j explains %i ms", (spec, ms) => {
-  expect(explainedByPollingMs(gitRepoWith(spec))).toBe(ms);
+  expect(getPollingDelayMs(gitRepoWith(spec))).toBe(ms);
 });
 
 test.each([
@@ -26,8 +26,8 @@ test.each([
 ])(
   "a branch is watched only with a grant, even if Fleet has applied its commit: %s, applied at %d",
   (namespace, firstAppliedMs, count) => {
-    const state = newCoreState({ shard: "", repositoryPolicy: repositoryPolicy([]) });
-    watchHead(state, { gitRepo: gitRepoWith({}, namespace), memory: { ...newMemory(), firstAppliedMs }, neededMs: [] }, 0);
-    expect(state.knownGit.takeDue(0)).toHaveLength(count);
+    const state = newCoreState({ shard: "", repositoryPolicy: createRepositoryPolicy([]) });
+    watchBranchHead(state, { gitRepo: gitRepoWith({}, namespace), memory: { ...newMemory(), firstAppliedMs }, neededMs: [] }, 0);
+    expect(state.gitCaches.takeDue(0)).toHaveLength(count);
   },
 );

@@ -1,18 +1,18 @@
-import { followedBranch } from "../../fleet/followed-branch.ts";
+import { getTrackedRef } from "../../fleet/tracked-ref.ts";
 import type { GitRepoRecord } from "../../fleet/record.ts";
 import { parseRepository } from "../../git/parse-repository.ts";
 import { limits } from "../../limits.ts";
 import type { RolloutMemory } from "../../verdict/tracking/memory.ts";
 import type { CoreState } from "../../state/core-state.ts";
-import { knownGitOf } from "../../state/known-git-of.ts";
+import { getGitCache } from "../../state/git-access.ts";
 import type { BranchHead } from "../../verdict/tracking/known-commits.ts";
 
 /** A GitRepo that polls less often than this relies on a webhook, and its polls explain no delay. */
 const regularPollingMaxMs = 3_600_000;
 /** A poll can come a tenth of the interval late. */
-const pollingJitterShare = 0.1;
+const pollingJitterRatio = 0.1;
 /** The shortest time between two requests for a branch's head, however many GitRepos need an answer. */
-const askSoonestMs = 60_000;
+const queryIntervalMinMs = 60_000;
 
 /** False for a pinned, a paused and an unreadable GitRepo. Their own fields say why no new commit is deployed. */
 export function shouldFollowBranch({ revision, paused, gitPolling }: GitRepoRecord): boolean {
@@ -20,10 +20,10 @@ export function shouldFollowBranch({ revision, paused, gitPolling }: GitRepoReco
 }
 
 /** How long a push can go unseen only because the next poll is not due. */
-export function explainedByPollingMs({ pollingDisabled, pollingIntervalMs }: GitRepoRecord): number {
+export function getPollingDelayMs({ pollingDisabled, pollingIntervalMs }: GitRepoRecord): number {
   return pollingDisabled || pollingIntervalMs > regularPollingMaxMs
     ? 0
-    : Math.round(pollingIntervalMs * (1 + pollingJitterShare));
+    : Math.round(pollingIntervalMs * (1 + pollingJitterRatio));
 }
 
 /**
@@ -31,20 +31,23 @@ export function explainedByPollingMs({ pollingDisabled, pollingIntervalMs }: Git
  * usual if an answer is needed from one of the times `neededMs`. `head` is null if the host has not answered since the rollout
  * began: Fleet may know better than an older answer.
  */
-export function watchHead(
+export function watchBranchHead(
   state: CoreState,
   { gitRepo, memory, neededMs }: { gitRepo: GitRepoRecord; memory: RolloutMemory; neededMs: readonly number[] },
   now: number,
 ): { head: BranchHead | null; wakeAtMs: number } {
   const repository = parseRepository(gitRepo.repo);
   if (repository === null || gitRepo.revision !== "") return { head: null, wakeAtMs: Infinity };
-  const git = knownGitOf(state, gitRepo);
-  const branch = { repository, branch: followedBranch(gitRepo), isRoutine: true } as const;
-  const known = git.branchHead(branch, { now, notBeforeMs: -Infinity });
-  if (known === null) return { head: null, wakeAtMs: now + limits.askRoutineMs };
-  const { askedMs } = known;
-  const wantedMs = Math.min(askedMs + limits.askRoutineMs, ...neededMs.filter((it) => it > askedMs));
-  const againMs = Math.max(wantedMs, askedMs + askSoonestMs);
+  const git = getGitCache(state, gitRepo);
+  const branch = { repository, branch: getTrackedRef(gitRepo), isRoutine: true } as const;
+  const cached = git.branchHead(branch, { now, notBeforeMs: -Infinity });
+  if (cached === null) return { head: null, wakeAtMs: now + limits.routineQueryMs };
+  const { requestedMs } = cached;
+  const wantedMs = Math.min(requestedMs + limits.routineQueryMs, ...neededMs.filter((it) => it > requestedMs));
+  const againMs = Math.max(wantedMs, requestedMs + queryIntervalMinMs);
   if (againMs <= now) git.branchHead(branch, { now, notBeforeMs: againMs });
-  return { head: askedMs >= memory.startedMs ? known : null, wakeAtMs: againMs > now ? againMs : now + limits.askRoutineMs };
+  return {
+    head: requestedMs >= memory.startedMs ? cached : null,
+    wakeAtMs: againMs > now ? againMs : now + limits.routineQueryMs,
+  };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { bundle, bundleDeployment, cluster, gitRepo, shaOf } from "../../../../bench/rollout-objects.ts";
 import { CorePlayer } from "../../../../test/support/samples/core-player.ts";
-import { project } from "../../fleet/project.ts";
+import { projectObject } from "../../fleet/project.ts";
 import type { FleetRecord } from "../../fleet/record.ts";
 import type { Message } from "../../message/message.ts";
 import type { CoreInput } from "../../step.ts";
@@ -9,7 +9,7 @@ import type { CoreInput } from "../../step.ts";
 const rollout = { gitRepo: "payroll", commit: shaOf("a"), repo: "https://github.com/acme/payroll", clusters: ["a1"] };
 
 function put(object: { readonly kind: string; readonly metadata: object }, fields: object = {}): CoreInput {
-  const record = project({ ...object, metadata: { ...object.metadata, uid: object.kind } });
+  const record = projectObject({ ...object, metadata: { ...object.metadata, uid: object.kind } });
   return { kind: "fleet", change: { kind: "put", record: { ...record, ...fields } as FleetRecord } };
 }
 

@@ -1,57 +1,57 @@
-import { type AppIdentity, appOfBundle } from "../../app/apps-on.ts";
-import { stageOf } from "../../app/stage.ts";
-import { asksForApps } from "../../delivery/stream/told-apps.ts";
-import { addressOf } from "../../destination/receiver.ts";
+import { type AppIdentity, getBundleApp } from "../../app/app-resolver.ts";
+import { resolveStage } from "../../app/stage.ts";
+import { hasAppEvents } from "../../delivery/stream/reported-apps.ts";
+import { getReceiverAddress } from "../../destination/receiver.ts";
 import type { ClusterRecord } from "../../fleet/record.ts";
-import { clusterKeyOf, keyOf } from "../../fleet/record-key.ts";
-import { appData } from "../../message/app-news.ts";
-import { stageData } from "../../message/stage-data.ts";
+import { getClusterKey, toObjectKey } from "../../fleet/record-key.ts";
+import { buildAppData } from "../../message/app-update.ts";
+import { buildStageFields } from "../../message/stage-data.ts";
 import { type Rule, isMutedFor } from "../../notification/rule.ts";
-import { withAppNames } from "../../state/app-names.ts";
-import type { AppsByGitRepo, Departure } from "../../state/cluster-watch.ts";
+import { addAppNames } from "../../state/app-names.ts";
+import type { AppsByGitRepo, ClusterDeparture } from "../../state/cluster-watch.ts";
 import type { CoreState } from "../../state/core-state.ts";
 import type { Stage } from "../../verdict/stage.ts";
 
 /** Returns a function that finds a cluster's apps. It reads each GitRepo once, however many clusters are asked for. */
-export function findingApps(state: CoreState, now: number): (cluster: ClusterRecord) => AppsByGitRepo {
-  const known = new Map<string, ReadonlyMap<string, readonly AppIdentity[]>>();
+export function createClusterAppFinder(state: CoreState, now: number): (cluster: ClusterRecord) => AppsByGitRepo {
+  const cache = new Map<string, ReadonlyMap<string, readonly AppIdentity[]>>();
   return (cluster) => {
-    const key = keyOf(cluster.namespace, cluster.name);
+    const key = toObjectKey(cluster.namespace, cluster.name);
     // The watch of BundleDeployments can be ahead of the watch of Clusters.
-    const uids = new Set([...state.inventory.gitReposOn(cluster), ...state.losses.gitRepoUids()]);
+    const uids = new Set([...state.inventory.listGitReposOn(cluster), ...state.losses.gitRepoUids()]);
     const apps = [...uids].map((uid) => {
-      const byCluster = known.get(uid) ?? appsByCluster(state, uid, now);
-      known.set(uid, byCluster);
+      const byCluster = cache.get(uid) ?? groupAppsByCluster(state, uid, now);
+      cache.set(uid, byCluster);
       return [uid, byCluster.get(key) ?? []] as const;
     });
     return new Map(apps.filter(([, own]) => own.length > 0));
   };
 }
 
-function appsByCluster(state: CoreState, uid: string, now: number): ReadonlyMap<string, readonly AppIdentity[]> {
+function groupAppsByCluster(state: CoreState, uid: string, now: number): ReadonlyMap<string, readonly AppIdentity[]> {
   const view = state.inventory.view(uid);
   if (view === null) return new Map();
-  const { gitRepo, bundles, bundleDeployments } = withAppNames(state, view);
+  const { gitRepo, bundles, bundleDeployments } = addAppNames(state, view);
   const byName = new Map([...bundles.values()].map((it) => [it.name, it]));
-  const identityOf = (bundle: string): AppIdentity => {
+  const getIdentity = (bundle: string): AppIdentity => {
     const { releaseNamespace: namespace = "", labels } = byName.get(bundle) ?? {};
-    return { bundle, ...appOfBundle(gitRepo, bundle), namespace, labels };
+    return { bundle, ...getBundleApp(gitRepo, bundle), namespace, labels };
   };
-  const byCluster = Map.groupBy([...bundleDeployments.values(), ...state.losses.deploymentsOf(uid, now)], clusterKeyOf);
-  return new Map([...byCluster].map(([key, own]) => [key, own.map((it) => identityOf(it.bundleName))]));
+  const byCluster = Map.groupBy([...bundleDeployments.values(), ...state.losses.getDeployments(uid, now)], getClusterKey);
+  return new Map([...byCluster].map(([key, own]) => [key, own.map((it) => getIdentity(it.bundleName))]));
 }
 
 /** The rule of the target that has the cluster. */
-export function ruleOn(
-  { clusterClaims, inventory }: CoreState,
+export function findClusterRule(
+  { targetMatcher, inventory }: CoreState,
   { rules, cluster }: { readonly rules: readonly Rule[]; readonly cluster: ClusterRecord },
   now: number,
 ): Rule | undefined {
-  return rules.find((it) => it.target === clusterClaims.targetOf(it.targets, { cluster, inventory }, now));
+  return rules.find((it) => it.target === targetMatcher.getTarget(it.targets, { cluster, inventory }, now));
 }
 
 /** An app, and the rule by which its own events are sent. */
-export interface ReportedApp {
+export interface RoutedApp {
   readonly app: AppIdentity;
   readonly rule: Rule;
 }
@@ -60,45 +60,47 @@ export interface ReportedApp {
  * Returns a function that finds the cluster's apps whose own events go to a rule's receiver. Its readers may not know of the
  * others: they are another team's, or an override, an annotation or `when` has moved or muted them.
  */
-export function sortByReceiver(
+export function createReceiverAppFilter(
   state: CoreState,
-  { cluster, apps }: Departure,
+  { cluster, apps }: ClusterDeparture,
   now: number,
-): (rule: Rule) => readonly ReportedApp[] {
+): (rule: Rule) => readonly RoutedApp[] {
   const reported = [...apps].flatMap(([uid, own]) => {
     const gitRepo = state.inventory.view(uid)?.gitRepo;
-    const { rules } = gitRepo === undefined ? { rules: [] } : state.notifications.resolution.rulesOf(gitRepo);
+    const { rules } = gitRepo === undefined ? { rules: [] } : state.notifications.resolution.getRules(gitRepo);
     return rules
-      .filter((rule) => gitRepo && !isMutedFor(rule, gitRepo) && ruleOn(state, { rules: [rule], cluster }, now) !== undefined)
+      .filter(
+        (rule) => gitRepo && !isMutedFor(rule, gitRepo) && findClusterRule(state, { rules: [rule], cluster }, now) !== undefined,
+      )
       .map((rule) => ({ rule, own, isForeign: gitRepo?.namespace !== cluster.namespace }));
   });
-  const byReceiver = Map.groupBy(reported, (it) => receiverName(it.rule));
-  return (asking) =>
-    (byReceiver.get(receiverName(asking)) ?? [])
+  const byReceiver = Map.groupBy(reported, (it) => getReceiverKey(it.rule));
+  return (receiverRule) =>
+    (byReceiver.get(getReceiverKey(receiverRule)) ?? [])
       // A tenant that has shaped the request reads it, whatever the address.
-      .filter(({ rule, isForeign }) => !isForeign || (rule.owner ?? asking.owner) === undefined)
+      .filter(({ rule, isForeign }) => !isForeign || (rule.owner ?? receiverRule.owner) === undefined)
       .flatMap(({ rule, own }) => own.map((app) => ({ app, rule })))
       .filter((it) => passesFilter(state, cluster, it));
 }
 
 /** An override that applies without its default has that one's name, but may be of another kind. */
-function receiverName({ notification, destination, config }: Rule): string {
-  return [notification.name, destination, addressOf(config)].join("/");
+function getReceiverKey({ notification, destination, config }: Rule): string {
+  return [notification.name, destination, getReceiverAddress(config)].join("/");
 }
 
-function passesFilter(state: CoreState, cluster: ClusterRecord, { app, rule }: ReportedApp): boolean {
-  if (rule.when === null || !asksForApps(rule)) return true;
-  const stage = stageOfCluster(state, cluster, { target: rule.target, named: app.stage });
-  const known = { app: appData({ listed: [app] }).app, cluster: null, installation: rule.installation ?? "" };
-  return rule.when.ask({ ...known, ...stageData([stage]) }).kind !== "no";
+function passesFilter(state: CoreState, cluster: ClusterRecord, { app, rule }: RoutedApp): boolean {
+  if (rule.when === null || !hasAppEvents(rule)) return true;
+  const stage = getClusterStage(state, cluster, { target: rule.target, named: app.stage });
+  const known = { app: buildAppData({ listed: [app] }).app, cluster: null, installation: rule.installation ?? "" };
+  return rule.when.evaluate({ ...known, ...buildStageFields([stage]) }).kind !== "no";
 }
 
 /** The stage of the cluster itself, or of an app on it whose own name gives the stage `named`. */
-export function stageOfCluster(
-  { stagings, notifications }: CoreState,
+export function getClusterStage(
+  { stageResolvers, notifications }: CoreState,
   cluster: ClusterRecord,
   { target = "", named }: { readonly target?: string; readonly named?: string | undefined } = {},
 ): Stage {
-  const sources = notifications.resolution.stageSourcesOf(cluster.namespace);
-  return stageOf({ target, named, cluster: stagings.clustersBy(sources).of(cluster) });
+  const sources = notifications.resolution.getStageSources(cluster.namespace);
+  return resolveStage({ target, named, cluster: stageResolvers.getClusterStages(sources).getForCluster(cluster) });
 }

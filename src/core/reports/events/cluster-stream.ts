@@ -1,21 +1,21 @@
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
-import { lacksPage } from "../../delivery/stream/alerted.ts";
-import { forgetPositions } from "../../delivery/stream/received.ts";
-import { type StreamIdentity, type StreamState, streamKey } from "../../delivery/stream/stream.ts";
+import { needsToPage } from "../../delivery/stream/alerted-receivers.ts";
+import { clearPositions } from "../../delivery/stream/received.ts";
+import { type StreamIdentity, type StreamState, toStreamKey } from "../../delivery/stream/stream.ts";
 import { isPager } from "../../destination/receiver.ts";
 import type { ClusterRecord } from "../../fleet/record.ts";
-import { appData } from "../../message/app-news.ts";
-import { asksFor, mayAskFor } from "../../message/asks-for.ts";
-import { composeNews } from "../../message/compose-news.ts";
-import { eventDocument } from "../../message/event-document.ts";
+import { buildAppData } from "../../message/app-update.ts";
+import { evaluateRuleFilter, mayAcceptEvent } from "../../message/rule-filter.ts";
+import { composeEventMessage } from "../../message/compose-event.ts";
+import { buildFilterData } from "../../message/event-document.ts";
 import type { Message } from "../../message/message.ts";
-import { type EventType, type Rule, sendingEvery } from "../../notification/rule.ts";
+import { type EventType, type Rule, withOrderEvery } from "../../notification/rule.ts";
 import type { CoreState } from "../../state/core-state.ts";
-import { type ReportedApp, stageOfCluster } from "./cluster-apps.ts";
-import { lastTold, rememberNews, reportNews } from "./news.ts";
-import { type Hearing, togetherMs } from "./silences.ts";
+import { type RoutedApp, getClusterStage } from "./cluster-apps.ts";
+import { getLastReported, recordUnsentEvent, reportEvent } from "./report-event.ts";
+import { type ClusterLiveness, getOutageWindowMs } from "./liveness.ts";
 
-// The messages of one cluster's stream. cluster-news.ts decides which streams there are.
+// The messages of one cluster's stream. cluster-events.ts decides which streams there are.
 
 /** Each silent cluster stores its message, and there may be a thousand. */
 const listedMax = 20;
@@ -25,95 +25,96 @@ interface ClusterStream {
   readonly rule: Rule;
 }
 
-interface Silence extends ClusterStream {
-  readonly hearing: Hearing;
+interface OfflineCluster extends ClusterStream {
+  readonly status: ClusterLiveness;
   /** The cluster's apps that the receiver reports. */
-  readonly apps: readonly ReportedApp[];
+  readonly apps: readonly RoutedApp[];
   /** True if the receiver is new. A cluster that is silent at first sight is remembered but not reported. */
-  readonly isFirstPass: boolean;
+  readonly isFirstCheck: boolean;
 }
 
 /** True if the receiver knows that the cluster is silent, or is about to. */
-export function knowsSilence(stream: StreamState | undefined): boolean {
-  return stream !== undefined && lastTold(stream)?.event === "ClusterOffline";
+export function isReportedOffline(stream: StreamState | undefined): boolean {
+  return stream !== undefined && getLastReported(stream)?.event === "ClusterOffline";
 }
 
 /** True if the silence is news to the receiver. */
-export function isNewSilence(stream: StreamState | undefined, rule: Rule): boolean {
-  return stream === undefined || !knowsSilence(stream) || lacksPage(stream, rule);
+export function shouldReportOffline(stream: StreamState | undefined, rule: Rule): boolean {
+  return stream === undefined || !isReportedOffline(stream) || needsToPage(stream, rule);
 }
 
 /** A cluster that was named early is only late, although it has not checked in since. */
-export function isBack({ state, heardMs }: Hearing, stream: StreamState | undefined): boolean {
+export function isBackOnline({ state, heardMs }: ClusterLiveness, stream: StreamState | undefined): boolean {
   return state === "heard" || (state === "late" && heardMs > (stream?.sharedAlert?.openedMs ?? -Infinity));
 }
 
-export function reportSilence(state: CoreState, silence: Silence, now: number): DeliveryEffect[] {
-  const { identity, hearing, apps, isFirstPass } = silence;
-  const { cluster, heardMs } = hearing;
-  const known = state.delivery.streams.get(streamKey(identity));
-  const message = composeClusterMessage(state, { rule: silence.rule, cluster, event: "ClusterOffline", apps }, now);
-  const rule = inOrder(withFilterOfApps(silence.rule, message, apps));
-  if (known === undefined && (isFirstPass || asksFor(rule, message).kind === "no")) {
+export function reportClusterOffline(state: CoreState, offline: OfflineCluster, now: number): DeliveryEffect[] {
+  const { identity, status, apps, isFirstCheck } = offline;
+  const { cluster, heardMs } = status;
+  const known = state.delivery.streams.get(toStreamKey(identity));
+  const message = composeClusterMessage(state, { rule: offline.rule, cluster, event: "ClusterOffline", apps }, now);
+  const rule = keepPagerOrder(applyAppFilters(offline.rule, message, apps));
+  if (known === undefined && (isFirstCheck || evaluateRuleFilter(rule, message).kind === "no")) {
     // A silence that the filter rejects is not remembered, so it is reported if a label or an edit lets it pass later.
-    const wantsReturn = asksFor(rule, { ...message, event: "ClusterOnline" }).kind !== "no";
-    if (isFirstPass || wantsReturn) rememberNews(state.delivery, { identity, rule, message }, now);
+    const wantsReturn = evaluateRuleFilter(rule, { ...message, event: "ClusterOnline" }).kind !== "no";
+    if (isFirstCheck || wantsReturn) recordUnsentEvent(state.delivery, { identity, rule, message }, now);
     return [];
   }
-  if (known !== undefined && lacksPage(known, rule)) forgetPositions(known);
-  const likeness = { facts: [], sinceMs: heardMs, togetherMs: togetherMs(cluster) };
-  return reportNews(state.delivery, { identity, rule, message, isQuiet: false, likeness }, now).effects;
+  if (known !== undefined && needsToPage(known, rule)) clearPositions(known);
+  const joinCriteria = { facts: [], sinceMs: heardMs, windowMs: getOutageWindowMs(cluster) };
+  return reportEvent(state.delivery, { identity, rule, message, isNormal: false, joinCriteria }, now).effects;
 }
 
 /** The likeness of a message that begins no trouble is not compared. */
-const noLikeness = { facts: [], sinceMs: 0, togetherMs: 0 };
+const noJoinCriteria = { facts: [], sinceMs: 0, windowMs: 0 };
 
 /** Reports that the cluster is back or has left. Without a message, the stream only gets its present rule. */
-export function reportEnd(
+export function reportOfflineEnd(
   { delivery }: CoreState,
-  { identity, rule: written, message }: ClusterStream & { readonly message: Message | null },
+  { identity, rule: configured, message }: ClusterStream & { readonly message: Message | null },
   now: number,
 ): DeliveryEffect[] {
-  const known = delivery.streams.get(streamKey(identity));
-  const wasSent = known !== undefined && knowsSilence(known) && (known.sequence > 0 || known.queue.length > 0);
+  const known = delivery.streams.get(toStreamKey(identity));
+  const wasSent = known !== undefined && isReportedOffline(known) && (known.sequence > 0 || known.queue.length > 0);
   // The cluster's labels may have changed since `when` accepted its silence.
-  const passes = wasSent && message !== null && (isPager(written.config) || mayAskFor(written, { type: message.event }));
-  const rule = inOrder(passes ? { ...written, when: null } : written);
-  return reportNews(delivery, { identity, rule, message, isQuiet: true, likeness: noLikeness }, now).effects;
+  const passes =
+    wasSent && message !== null && (isPager(configured.config) || mayAcceptEvent(configured, { type: message.event }));
+  const rule = keepPagerOrder(passes ? { ...configured, when: null } : configured);
+  return reportEvent(delivery, { identity, rule, message, isNormal: true, joinCriteria: noJoinCriteria }, now).effects;
 }
 
 /** A pager pages nobody for a key that is still open, so no silence may replace the resolve of the last one. */
-function inOrder(rule: Rule): Rule {
-  return isPager(rule.config) ? sendingEvery(rule) : rule;
+function keepPagerOrder(rule: Rule): Rule {
+  return isPager(rule.config) ? withOrderEvery(rule) : rule;
 }
 
 /**
  * The rule without its `when`, if the filter of one of the cluster's apps accepts the message for that app. The rule's own filter
  * may need an app, or an override may have replaced it.
  */
-export function withFilterOfApps(own: Rule, message: Message, apps: readonly ReportedApp[]): Rule {
-  if (asksFor(own, message).kind === "yes") return own;
-  const document = eventDocument(message, own.installation);
-  const accepts = ({ app, rule: { events, when } }: ReportedApp) =>
+export function applyAppFilters(own: Rule, message: Message, apps: readonly RoutedApp[]): Rule {
+  if (evaluateRuleFilter(own, message).kind === "yes") return own;
+  const document = buildFilterData(message, own.installation);
+  const accepts = ({ app, rule: { events, when } }: RoutedApp) =>
     events.has(message.event) &&
-    (when === null || when.ask({ ...document, ...appData({ listed: [app], count: 1 }) }).kind === "yes");
+    (when === null || when.evaluate({ ...document, ...buildAppData({ listed: [app], count: 1 }) }).kind === "yes");
   return apps.some(accepts) ? { ...own, when: null } : own;
 }
 
-interface ClusterNews {
+interface ClusterEvent {
   readonly rule: Rule;
   readonly cluster: ClusterRecord;
   readonly event: EventType;
-  readonly apps?: readonly ReportedApp[];
+  readonly apps?: readonly RoutedApp[];
 }
 
-export function composeClusterMessage(state: CoreState, { rule, cluster, event, apps }: ClusterNews, now: number): Message {
+export function composeClusterMessage(state: CoreState, { rule, cluster, event, apps }: ClusterEvent, now: number): Message {
   const { target } = rule;
   const names = apps && [...new Set(apps.map((it) => it.app.name))].sort();
   const listed = names && { apps: names.slice(0, listedMax), appCount: names.length };
   const named = { namespace: cluster.namespace, name: cluster.displayName, ...listed };
-  const stages = [stageOfCluster(state, cluster, { target })];
-  return composeNews(
+  const stages = [getClusterStage(state, cluster, { target })];
+  return composeEventMessage(
     { event, target, stages, gitRepo: null, key: null, startedMs: cluster.lastSeenMs, cluster: named, failure: "" },
     now,
   );

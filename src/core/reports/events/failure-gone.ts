@@ -1,22 +1,22 @@
-import { closingMessage } from "../commits/orphan.ts";
-import { meansUnsettled } from "../../delivery/stream/event-meaning.ts";
-import { possiblePositions } from "../../delivery/stream/receiver-position.ts";
-import { composeNews } from "../../message/compose-news.ts";
+import { buildClosingMessage } from "../commits/orphan.ts";
+import { isUnsettledEvent } from "../../delivery/stream/event-meaning.ts";
+import { listPossiblePositions } from "../../delivery/stream/receiver-position.ts";
+import { composeEventMessage } from "../../message/compose-event.ts";
 import type { Message } from "../../message/message.ts";
-import { isLivingMessage } from "../../message/webhook/webhook-thread.ts";
-import { enqueue } from "../../delivery/stream/queue.ts";
-import { receivedBy } from "../../delivery/stream/received.ts";
+import { editsMessageInPlace } from "../../message/webhook/webhook-thread.ts";
+import { addToQueue } from "../../delivery/stream/queue.ts";
+import { predictReceived } from "../../delivery/stream/received.ts";
 import { type DeliveryState, markUnsaved } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
-import { asksFor, mayAskFor } from "../../message/asks-for.ts";
+import { evaluateRuleFilter, mayAcceptEvent } from "../../message/rule-filter.ts";
 import type { Rule } from "../../notification/rule.ts";
 import { isOnHost } from "../../destination/kinds.ts";
-import { finishByRule } from "../../delivery/stream/attachment.ts";
-import { isHistory } from "../../notification/resolving/context-conflicts.ts";
-import { bundlePrefix } from "./news-identity.ts";
-import { lastTold, reportNews } from "./news.ts";
+import { setOrphanRule } from "../../delivery/stream/attachment.ts";
+import { isHistoryRule } from "../../notification/resolving/context-conflicts.ts";
+import { bundlePrefix } from "./event-identity.ts";
+import { getLastReported, reportEvent } from "./report-event.ts";
 
-interface Gone {
+interface RemovedStream {
   readonly stream: StreamState;
   readonly rule: Rule | null;
   readonly isDeleted?: boolean;
@@ -31,23 +31,23 @@ interface Gone {
  */
 export function reportFailureGone(
   state: DeliveryState,
-  { stream, rule, isDeleted = false, isStillDeployed = false }: Gone,
+  { stream, rule, isDeleted = false, isStillDeployed = false }: RemovedStream,
   now: number,
 ): void {
   if (rule === null || isOnHost(rule.config) || stream.identity.subject !== "") return;
-  if (isStillDeployed && isHistory(rule)) return;
-  const ending = whatRemovalEnds(stream, rule, isDeleted ? "gitRepo" : "target");
-  if (ending === null) return;
-  const { endsFailure, endsRollout } = ending;
+  if (isStillDeployed && isHistoryRule(rule)) return;
+  const ends = findWhatRemovalEnds(stream, rule, isDeleted ? "gitRepo" : "target");
+  if (ends === null) return;
+  const { endsFailure, endsRollout } = ends;
   // `when` accepted the failure. It is not evaluated on the GitRepo again, because the GitRepo's labels are gone.
-  if (!mayAskFor(rule, { type: "GitRepoRemoved", endsFailure })) return;
-  const message = closingMessage(stream, { commitResults: [], pullRequests: [] }, now);
-  // A receiver that asks for every deletion gets this one from `reportRemoved`, and must not get it twice.
-  const isOfWhole = isDeleted && !isHistory(rule) && rule.target === "" && endsRollout === undefined;
-  if (isOfWhole && asksFor(rule, message).kind === "yes") return;
-  finishByRule(stream, rule);
+  if (!mayAcceptEvent(rule, { type: "GitRepoRemoved", endsFailure })) return;
+  const message = buildClosingMessage(stream, { commitResults: [], pullRequests: [] }, now);
+  // A receiver that asks for every deletion gets this one from `reportGitRepoRemoved`, and must not get it twice.
+  const isOfWhole = isDeleted && !isHistoryRule(rule) && rule.target === "" && endsRollout === undefined;
+  if (isOfWhole && evaluateRuleFilter(rule, message).kind === "yes") return;
+  setOrphanRule(stream, rule);
   state.active.add(stream);
-  const { kind } = enqueue(stream, rule, {
+  const { kind } = addToQueue(stream, rule, {
     ...message,
     ...(endsFailure && { endsFailure }),
     ...(endsRollout && { endsRollout }),
@@ -56,14 +56,14 @@ export function reportFailureGone(
 }
 
 /** What a GitRepoRemoved would end at the receiver. null if nothing is open there, and no GitRepoRemoved waits to be sent. */
-function whatRemovalEnds(
+function findWhatRemovalEnds(
   stream: StreamState,
   rule: Rule,
   gone: "gitRepo" | "target",
 ): { readonly endsFailure: boolean; readonly endsRollout: Message["endsRollout"] } | null {
   const last = stream.queue.at(-1);
-  const { hasOpenFailure, acknowledged } = receivedBy(stream, rule);
-  const isOpenHistory = isHistory(rule) && acknowledged !== null && acknowledged.event !== "GitRepoRemoved";
+  const { hasOpenFailure, acknowledged } = predictReceived(stream, rule);
+  const isOpenHistory = isHistoryRule(rule) && acknowledged !== null && acknowledged.event !== "GitRepoRemoved";
   const isFailureQueued = last?.rollout.phase === "failed";
   const isRemovalQueued = last?.event === "GitRepoRemoved";
   const endsFailure = hasOpenFailure || isOpenHistory || isFailureQueued || (isRemovalQueued && last.endsFailure === true);
@@ -73,8 +73,8 @@ function whatRemovalEnds(
 
 /** True if the stream's living message says, or is about to say, that a commit is on its way. */
 export function showsRollout(stream: StreamState, rule: Rule): boolean {
-  const last = stream.queue.at(-1) ?? possiblePositions(stream).at(-1);
-  return isLivingMessage(rule.config) && last !== undefined && meansUnsettled(last.event);
+  const last = stream.queue.at(-1) ?? listPossiblePositions(stream).at(-1);
+  return editsMessageInPlace(rule.config) && last !== undefined && isUnsettledEvent(last.event);
 }
 
 /**
@@ -85,19 +85,19 @@ export function reportBundleGone(
   state: DeliveryState,
   { stream, rule }: { stream: StreamState; rule: Rule },
   now: number,
-): ReturnType<typeof reportNews> | undefined {
+): ReturnType<typeof reportEvent> | undefined {
   const { identity, gitRepoUid: uid, repo, app, shownCluster } = stream;
-  const told = lastTold(stream);
-  const isOwed = told?.event === "BundleRemoved" || receivedBy(stream, rule).hasOpenFailure;
-  if (!isOwed || !mayAskFor(rule, { type: "BundleRemoved", endsFailure: true })) return undefined;
+  const reported = getLastReported(stream);
+  const needsResolve = reported?.event === "BundleRemoved" || predictReceived(stream, rule).hasOpenFailure;
+  if (!needsResolve || !mayAcceptEvent(rule, { type: "BundleRemoved", endsFailure: true })) return undefined;
   const { gitRepoNamespace: namespace, gitRepoName: name, target, subject } = identity;
   const [bundleName = "", clusterNamespace = "", clusterName = ""] = subject.slice(bundlePrefix.length).split("/");
-  const message = composeNews(
+  const message = composeEventMessage(
     {
       event: "BundleRemoved",
       target,
       gitRepo: { uid, namespace, name, repo, branch: "", revision: "", app },
-      key: { gitRepoUid: uid, commit: told?.commit ?? "", generation: 0, forceSyncGeneration: 0 },
+      key: { gitRepoUid: uid, commit: reported?.commit ?? "", generation: 0, forceSyncGeneration: 0 },
       startedMs: now,
       cluster: { namespace: clusterNamespace, name: shownCluster ?? clusterName },
       bundle: { namespace, name: bundleName },
@@ -106,5 +106,5 @@ export function reportBundleGone(
     now,
   );
   // `when` accepted the failure. It is not evaluated on the GitRepo again, because the GitRepo's labels may be gone.
-  return reportNews(state, { identity, rule: { ...rule, when: null }, message, isQuiet: true }, now);
+  return reportEvent(state, { identity, rule: { ...rule, when: null }, message, isNormal: true }, now);
 }

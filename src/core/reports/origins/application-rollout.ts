@@ -1,7 +1,7 @@
-import { healthOf } from "../../app/health.ts";
-import { adopted } from "../../verdict/failures/blame.ts";
+import { computeAppHealth } from "../../app/health.ts";
+import { adoptFailure } from "../../verdict/failures/blame.ts";
 import type { Failure, Rollout, TargetBundle, TargetBundles } from "../../verdict/rollout.ts";
-import { asChange } from "./concern.ts";
+import { treatAsChange } from "./subject-action.ts";
 
 interface Application {
   readonly repo: string;
@@ -11,28 +11,28 @@ interface Application {
 }
 
 /** The rollout, as if the GitRepo followed the application's repository, and had only the application's bundles. */
-export function applicationRollout(whole: Rollout, all: TargetBundles, { repo, commit, bundles }: Application): Rollout {
+export function buildApplicationRollout(whole: Rollout, all: TargetBundles, { repo, commit, bundles }: Application): Rollout {
   const own = bundles.flatMap((it) => all.byName.get(it) ?? []);
-  const verdict = verdictOn(own, whole, all);
-  return asChange({
+  const verdict = selectVerdict(own, whole, all);
+  return treatAsChange({
     ...verdict,
     gitRepo: { ...whole.gitRepo, repo },
     key: { ...whole.key, commit, generation: 0, forceSyncGeneration: 0 },
-    failure: verdict.failure && asOwn(verdict.failure),
+    failure: verdict.failure && toApplicationFailure(verdict.failure),
     bundles: own.length,
-    targetBundles: { ...all, byName: new Map(own.map((it) => [it.facts.name, withoutConfiguration(it)])), leaving: new Set() },
+    targetBundles: { ...all, byName: new Map(own.map((it) => [it.facts.name, stripConfiguration(it)])), leaving: new Set() },
     ...(whole.stages && { stages: whole.stages }),
   });
 }
 
 /** The verdict on the first of the bundles that fails or waits. Bundles that have nothing to explain have only a phase. */
-function verdictOn(own: readonly TargetBundle[], whole: Rollout, { countsOf }: TargetBundles): Rollout {
-  const verdicts = own.flatMap((it) => healthOf(it, whole).ofCommit ?? []);
-  const troubled = verdicts.find((it) => it.phase === "failed") ?? verdicts.find((it) => it.phase === "deploying");
-  if (troubled !== undefined) return troubled;
+function selectVerdict(own: readonly TargetBundle[], whole: Rollout, { countClusters }: TargetBundles): Rollout {
+  const verdicts = own.flatMap((it) => computeAppHealth(it, whole).commitVerdict ?? []);
+  const unready = verdicts.find((it) => it.phase === "failed") ?? verdicts.find((it) => it.phase === "deploying");
+  if (unready !== undefined) return unready;
   const { causeId: _causeId, remedies: _remedies, workloadUrl: _workloadUrl, ...rest } = whole;
   const isReady = own.every((it) => it.phase === "ready");
-  const clusters = countsOf(own.map((it) => it.facts.name));
+  const clusters = countClusters(own.map((it) => it.facts.name));
   return {
     ...rest,
     phase: isReady ? "ready" : "deploying",
@@ -45,13 +45,13 @@ function verdictOn(own: readonly TargetBundle[], whole: Rollout, { countsOf }: T
 }
 
 /** The origin of a failure is counted in commits of the configuration, which say nothing about those of the application. */
-function asOwn(failure: Failure): Failure {
-  const { causeCommit: _causeCommit, ...own } = adopted(failure);
+function toApplicationFailure(failure: Failure): Failure {
+  const { causeCommit: _causeCommit, ...own } = adoptFailure(failure);
   return own;
 }
 
 /** Keeps what shows where a bundle has changed. The application's readers may not be allowed to see its charts and images. */
-function withoutConfiguration(bundle: TargetBundle): TargetBundle {
+function stripConfiguration(bundle: TargetBundle): TargetBundle {
   const { name, app, revision, digest, stages, parts, keepsResources } = bundle.facts;
   const bareParts = parts?.map((it) => ({ stage: it.stage, clusters: it.clusters, digest: it.digest }));
   const facts = { name, app, revision, digest, stages, parts: bareParts, keepsResources };

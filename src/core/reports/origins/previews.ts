@@ -1,67 +1,70 @@
-import { isDeliveredOrLeftOut } from "../../delivery/stream/journal.ts";
+import { isDeliveredOrSkipped } from "../../delivery/stream/journal.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
-import { followedBranch } from "../../fleet/followed-branch.ts";
-import type { KnownGit } from "../../git/known-git.ts";
+import { getTrackedRef } from "../../fleet/tracked-ref.ts";
+import type { GitCache } from "../../git/git-cache.ts";
 import { parseRepository } from "../../git/parse-repository.ts";
 import type { PullRequest } from "../../git/relation.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import type { CoreState } from "../../state/core-state.ts";
-import { knownGitOf } from "../../state/known-git-of.ts";
-import { knowledgeOf } from "../../state/knowledge-of.ts";
-import { type Concern, type FollowingRule, asChange } from "./concern.ts";
-import { isPreview, previewSubject } from "../../delivery/stream/followed.ts";
+import { getGitCache } from "../../state/git-access.ts";
+import { createCommitGraph } from "../../state/create-commit-graph.ts";
+import { type SubjectAction, type RuleWithStreams, treatAsChange } from "./subject-action.ts";
+import { isPreviewSubject, toPreviewSubject } from "../../delivery/stream/followed-subjects.ts";
 
 /**
  * A pull request is often opened after its branch was deployed. So the host is asked again, after a share of the rollout's age.
  */
-const askAgain = { minMs: 60_000, maxMs: 600_000, share: 0.1 } as const;
+const pollInterval = { minMs: 60_000, maxMs: 600_000, ageRatio: 0.1 } as const;
 
 /** The open pull requests of the GitRepo's branch, and the streams of those that were closed. */
-export function previewConcerns(
+export function listPreviewActions(
   state: CoreState,
-  { rule, rollout, streams }: FollowingRule,
+  { rule, rollout, streams }: RuleWithStreams,
   now: number,
-): { concerns: readonly Concern[]; wakeAtMs: number } {
-  const known = [...streams].filter(([subject]) => isPreview(subject));
+): { actions: readonly SubjectAction[]; wakeAtMs: number } {
+  const previewStreams = [...streams].filter(([subject]) => isPreviewSubject(subject));
   const reader = { ...rollout.gitRepo, rule };
-  const { open, wakeAtMs } = openPullRequests(knownGitOf(state, reader), rollout, now);
-  if (open === null) return { concerns: known.map(([subject]) => ({ subject, kind: "hold" })), wakeAtMs };
-  const knowledge = knowledgeOf(state, reader, now);
-  const owed = known.flatMap(([, stream]) => owedOutcome(stream, rollout) ?? []);
-  const previews = new Map([...owed, ...open].map((it) => [previewSubject(it), it]));
-  const reports = [...previews].map(([subject, preview]): Concern => ({
+  const { open, wakeAtMs } = pollOpenPullRequests(getGitCache(state, reader), rollout, now);
+  if (open === null) return { actions: previewStreams.map(([subject]) => ({ subject, kind: "hold" })), wakeAtMs };
+  const graph = createCommitGraph(state, reader, now);
+  const awaiting = previewStreams.flatMap(([, stream]) => findAwaitingPullRequest(stream, rollout) ?? []);
+  const previews = new Map([...awaiting, ...open].map((it) => [toPreviewSubject(it), it]));
+  const reports = [...previews].map(([subject, preview]): SubjectAction => ({
     subject,
     kind: "report",
-    rollout: asChange(rollout),
-    knowledge: { ...knowledge, preview },
+    rollout: treatAsChange(rollout),
+    graph: { ...graph, preview },
   }));
-  const closed = known.filter(([subject]) => !previews.has(subject));
+  const closed = previewStreams.filter(([subject]) => !previews.has(subject));
   return {
-    concerns: [...reports, ...closed.map(([subject]): Concern => ({ subject, kind: "unreported", knowledge }))],
+    actions: [...reports, ...closed.map(([subject]): SubjectAction => ({ subject, kind: "unreported", graph }))],
     wakeAtMs,
   };
 }
 
 /** The stream's pull request, if its row waits for this rollout. It gets the outcome even if it is closed by then. */
-function owedOutcome({ journal, row }: StreamState, { key }: Rollout): PullRequest | undefined {
-  const turn = journal.turns.at(-1);
-  return turn?.commit === key.commit && !isDeliveredOrLeftOut(turn) ? row?.previewOf : undefined;
+function findAwaitingPullRequest({ journal, row }: StreamState, { key }: Rollout): PullRequest | undefined {
+  const seenCommit = journal.commits.at(-1);
+  return seenCommit?.commit === key.commit && !isDeliveredOrSkipped(seenCommit) ? row?.previewOf : undefined;
 }
 
 /** `open` is null until the host has answered since the rollout began. */
-function openPullRequests(
-  git: KnownGit,
+function pollOpenPullRequests(
+  git: GitCache,
   { gitRepo, startedMs }: Rollout,
   now: number,
 ): { open: readonly PullRequest[] | null; wakeAtMs: number } {
   const repository = parseRepository(gitRepo.repo);
   if (repository === null || gitRepo.revision !== "") return { open: [], wakeAtMs: Infinity };
-  const inquiry = { kind: "openPullRequests", repository, branch: followedBranch(gitRepo) } as const;
-  const { pullRequests = null, askedMs = -Infinity } = git.openPullRequests(inquiry) ?? {};
+  const query = { kind: "openPullRequests", repository, branch: getTrackedRef(gitRepo) } as const;
+  const { pullRequests = null, requestedMs = -Infinity } = git.openPullRequests(query) ?? {};
   // A start time that another machine stored may lie in the future. The host must not be asked without pause until then.
-  const isFresh = askedMs >= startedMs || (pullRequests !== null && startedMs > now);
-  const pauseMs = Math.min(Math.max(Math.round((askedMs - startedMs) * askAgain.share), askAgain.minMs), askAgain.maxMs);
-  if (isFresh && askedMs + pauseMs > now) return { open: pullRequests, wakeAtMs: askedMs + pauseMs };
-  git.want(inquiry, now);
+  const isFresh = requestedMs >= startedMs || (pullRequests !== null && startedMs > now);
+  const pauseMs = Math.min(
+    Math.max(Math.round((requestedMs - startedMs) * pollInterval.ageRatio), pollInterval.minMs),
+    pollInterval.maxMs,
+  );
+  if (isFresh && requestedMs + pauseMs > now) return { open: pullRequests, wakeAtMs: requestedMs + pauseMs };
+  git.request(query, now);
   return { open: isFresh ? pullRequests : null, wakeAtMs: Infinity };
 }

@@ -1,48 +1,48 @@
 import type { BundleRecord } from "../../fleet/record.ts";
 import { sourceLabelPrefix } from "../../fleet/source-labels.ts";
-import { isFullSha } from "../../git/copies.ts";
-import { parseRepository, repositoryKey } from "../../git/parse-repository.ts";
-import { printable } from "../../fields/found.ts";
+import { isFullSha } from "../../git/cherry-pick-trailers.ts";
+import { parseRepository, getRepositoryKey } from "../../git/parse-repository.ts";
+import { quotePrintable } from "../../fields/format-value.ts";
 import { proposeGrant } from "../../notification/resolving/repository-policy.ts";
 import type { CoreState } from "../../state/core-state.ts";
-import { knownGitOf } from "../../state/known-git-of.ts";
-import { knowledgeOf } from "../../state/knowledge-of.ts";
-import { applicationRollout } from "./application-rollout.ts";
-import type { Concern, FollowingRule } from "./concern.ts";
-import { type Source, sourceSubject, sourcesOf } from "../../delivery/stream/followed.ts";
+import { getGitCache } from "../../state/git-access.ts";
+import { createCommitGraph } from "../../state/create-commit-graph.ts";
+import { buildApplicationRollout } from "./application-rollout.ts";
+import type { SubjectAction, RuleWithStreams } from "./subject-action.ts";
+import { type CommentSource, toSourceSubject, listRuleSources } from "../../delivery/stream/followed-subjects.ts";
 
-interface Application extends FollowingRule {
-  readonly source: Source;
+interface Application extends RuleWithStreams {
+  readonly source: CommentSource;
   /** The target's bundles that have the source's label. */
   readonly bundles: readonly BundleRecord[];
 }
 
 /** The applications that the target's bundles name by a label. A label gives only a commit: the Notification gives the repository. */
-export function sourceConcerns(state: CoreState, following: FollowingRule, now: number): readonly Concern[] {
-  const sources = sourcesOf(following.rule);
+export function listSourceActions(state: CoreState, context: RuleWithStreams, now: number): readonly SubjectAction[] {
+  const sources = listRuleSources(context.rule);
   if (sources.length === 0) return [];
-  const all = bundlesOfTarget(following);
-  const named = new Set(following.rules.flatMap(sourcesOf).map(labelOf));
+  const all = listLabelledBundles(context);
+  const named = new Set(context.rules.flatMap(listRuleSources).map(getSourceLabel));
   const unnamed = all.flatMap((it) => Object.keys(it.sourceLabels ?? {})).filter((it) => !named.has(it));
   for (const label of unnamed)
-    complain(
+    addLabelProblem(
       state,
-      { ...following, label },
+      { ...context, label },
       "no entry of pullRequestComment.sources has this name. Add one, or correct the label.",
     );
   return sources.flatMap((source) => {
-    const bundles = all.filter((it) => it.sourceLabels?.[labelOf(source)] !== undefined);
-    const isUsed = bundles.length > 0 || following.streams.has(sourceSubject(source));
-    return isUsed ? [concernOf(state, { ...following, source, bundles }, now)] : [];
+    const bundles = all.filter((it) => it.sourceLabels?.[getSourceLabel(source)] !== undefined);
+    const isUsed = bundles.length > 0 || context.streams.has(toSourceSubject(source));
+    return isUsed ? [decideSourceAction(state, { ...context, source, bundles }, now)] : [];
   });
 }
 
-function concernOf(state: CoreState, application: Application, now: number): Concern {
+function decideSourceAction(state: CoreState, application: Application, now: number): SubjectAction {
   const { rule, rollout, source, bundles } = application;
   const { uid, namespace } = rollout.gitRepo;
-  const [subject, label] = [sourceSubject(source), labelOf(source)];
-  const hold = (problem = ""): Concern => {
-    if (problem !== "") complain(state, { ...application, label }, problem);
+  const [subject, label] = [toSourceSubject(source), getSourceLabel(source)];
+  const hold = (problem = ""): SubjectAction => {
+    if (problem !== "") addLabelProblem(state, { ...application, label }, problem);
     return { subject, kind: "hold" };
   };
   const host = parseRepository(rollout.gitRepo.repo)?.host;
@@ -54,15 +54,17 @@ function concernOf(state: CoreState, application: Application, now: number): Con
       `namespace ${namespace} is not allowed to report to ${source.repository}. ` +
         proposeGrant({ namespace, repository: source.repository, only: "comments" }),
     );
-  state.references.add(uid, { rule, repository: repositoryKey(repository) });
-  const knowledge = knowledgeOf(state, { repo, branch: "", namespace, rule }, now);
+  state.references.add(uid, { rule, repository: getRepositoryKey(repository) });
+  const graph = createCommitGraph(state, { repo, branch: "", namespace, rule }, now);
   const [commit, other] = [...new Set(bundles.map((it) => it.sourceLabels?.[label]?.toLowerCase() ?? ""))].sort();
-  if (commit === undefined) return rollout.phase === "ready" ? { subject, kind: "vacant", knowledge } : hold();
-  if (!isFullSha(commit)) return hold(`${printable(commit)} is not a full commit SHA. Use all 40 characters.`);
+  if (commit === undefined) return rollout.phase === "ready" ? { subject, kind: "vacant", graph } : hold();
+  if (!isFullSha(commit)) return hold(`${quotePrintable(commit)} is not a full commit SHA. Use all 40 characters.`);
   if (other !== undefined && new Set(bundles.map((it) => it.commit)).size === 1)
-    return hold(`its bundles specify both "${commit}" and ${printable(other)}. Use a separate source name for each version.`);
+    return hold(
+      `its bundles specify both "${commit}" and ${quotePrintable(other)}. Use a separate source name for each version.`,
+    );
   // An unknown commit must not reach the stream: the next range of pull requests would begin there.
-  const { isFound, problem } = knownGitOf(state, { namespace, repo, rule }).findCommit({ repository, commit }, now);
+  const { isFound, problem } = getGitCache(state, { namespace, repo, rule }).findCommit({ repository, commit }, now);
   if (!isFound)
     return hold(
       problem && `${commit} cannot be read in ${source.repository}: ${problem}. Check the label and the account's permissions.`,
@@ -70,25 +72,29 @@ function concernOf(state: CoreState, application: Application, now: number): Con
   // Until Fleet has written the bundles, their labels are those of an earlier commit.
   const { targetBundles, key } = rollout;
   if (targetBundles?.isWritten !== true || bundles.some((it) => it.commit !== key.commit)) return hold();
-  const own = applicationRollout(rollout, targetBundles, { repo, commit, bundles: bundles.map((it) => it.name) });
-  return { subject, kind: "report", rollout: own, knowledge };
+  const own = buildApplicationRollout(rollout, targetBundles, { repo, commit, bundles: bundles.map((it) => it.name) });
+  return { subject, kind: "report", rollout: own, graph };
 }
 
 /** The labelled bundles that go to a cluster of the rule's target. */
-function bundlesOfTarget({ rule, division: { view, claimOn } }: FollowingRule): readonly BundleRecord[] {
+function listLabelledBundles({ rule, partition: { view, matchTarget } }: RuleWithStreams): readonly BundleRecord[] {
   const labelled = [...view.bundles.values()].filter((it) => it.sourceLabels !== undefined && !it.deleting);
   if (labelled.length === 0) return [];
   const deployed = new Set<string>();
   for (const it of view.bundleDeployments.values())
-    if (!deployed.has(it.bundleName) && !it.deleting && claimOn(it)?.target === rule.target) deployed.add(it.bundleName);
+    if (!deployed.has(it.bundleName) && !it.deleting && matchTarget(it)?.target === rule.target) deployed.add(it.bundleName);
   return labelled.filter((it) => deployed.has(it.name));
 }
 
-function labelOf({ name }: Source): string {
+function getSourceLabel({ name }: CommentSource): string {
   return sourceLabelPrefix + name;
 }
 
-function complain({ references }: CoreState, { rule, rollout, label }: FollowingRule & { label: string }, why: string): void {
+function addLabelProblem(
+  { references }: CoreState,
+  { rule, rollout, label }: RuleWithStreams & { label: string },
+  reason: string,
+): void {
   const { uid, namespace, name } = rollout.gitRepo;
-  references.add(uid, { rule, problem: `Label ${label} in GitRepo ${namespace}/${name} is ignored: ${why}` });
+  references.add(uid, { rule, problem: `Label ${label} in GitRepo ${namespace}/${name} is ignored: ${reason}` });
 }

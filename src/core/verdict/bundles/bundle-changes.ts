@@ -1,12 +1,12 @@
 import type { AppName } from "../../fleet/record.ts";
 import type { Version } from "../../fleet/version.ts";
-import type { Places } from "../stage.ts";
+import type { ClusterSelection } from "../stage.ts";
 
 /**
  * What a rollout does to the bundles of one target, compared with the last time that the target ran well. So the lists also have
  * the changes of the commits in between, which failed or were replaced.
  */
-export interface Changes {
+export interface RolloutChanges {
   /** Each list is sorted by name, and has only the first few. The counts are complete. */
   readonly added: readonly BundleChange[];
   readonly changed: readonly BundleChange[];
@@ -22,7 +22,7 @@ export interface BundleChange {
   /** See `BundleFacts.app`. */
   readonly app?: AppName | undefined;
   /** Set if the change has touched only some of the bundle's clusters. */
-  readonly places?: Places | undefined;
+  readonly places?: ClusterSelection | undefined;
   /** Absent if Fleet's objects show no version on either side. */
   readonly chartVersion?: BeforeAndAfter | undefined;
   /** The first few images that have another tag, or are new. A name is "" if it is not known. Absent if none is certain. */

@@ -1,19 +1,19 @@
-import { isExact } from "../../fleet/helm-op.ts";
+import { isExactVersion } from "../../fleet/helm-op.ts";
 import type { BundleDeploymentRecord, BundleRecord } from "../../fleet/record.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
-import { shortHash } from "../../fleet/short-hash.ts";
-import { type Version, listedVersions, ofVariant } from "../../fleet/version.ts";
+import { toShortHash } from "../../fleet/short-hash.ts";
+import { type Version, normalizeVersions, getByVariant } from "../../fleet/version.ts";
 import { limits } from "../../limits.ts";
-import { type JudgedDeployment, hasFormerIds } from "../clusters/judged.ts";
+import { type EvaluatedDeployment, hasOutdatedIds } from "../clusters/evaluate-deployment.ts";
 import type { BundleFacts, PartFacts, TargetBundle } from "../rollout.ts";
-import { writeDigest } from "./stamp.ts";
-import { type JudgedPart, partsAmong } from "./parts.ts";
+import { serializeDigest } from "./bundle-revision.ts";
+import { type EvaluatedPart, splitIntoParts } from "./parts.ts";
 
 const optionIdLength = 6;
 const optionIdsMax = 8;
 
 /** What the clusters of a target show of one bundle. */
-interface Sum {
+interface DeploymentSummary {
   readonly chartVersions: Set<string>;
   readonly variants: Set<string>;
   /** The variant of each staged deployment id. */
@@ -21,20 +21,21 @@ interface Sum {
 }
 
 /** What a bundle's own objects do not show. */
-type Known = Pick<TargetBundle, "isKnown"> & Pick<BundleFacts, "app" | "stages" | "ownFiles"> & { readonly stageOf: StageOf };
+type FactsContext = Pick<TargetBundle, "isKnown"> &
+  Pick<BundleFacts, "app" | "stages" | "ownFiles"> & { readonly getStage: StageGetter };
 
-/** Describes the content of a bundle that a target should run. `judged` are the bundle's BundleDeployments on the target. */
-export function factsOf(
+/** Describes the content of a bundle that a target should run. `evaluated` are the bundle's BundleDeployments on the target. */
+export function computeBundleFacts(
   bundle: BundleRecord,
-  judged: readonly JudgedDeployment[],
-  { isKnown, app, stages, ownFiles, stageOf }: Known,
+  evaluated: readonly EvaluatedDeployment[],
+  { isKnown, app, stages, ownFiles, getStage }: FactsContext,
 ): Pick<TargetBundle, "facts" | "values"> {
   const { name, uid, generation, sourceLabels, gitValues } = bundle;
-  const sum = sumOf(judged);
-  const { digest, chartVersion, versions, byVariant } = contentOf(bundle, sum, judged);
-  const isMixed = isKnown && (sum.byId.size > 1 || sum.variants.size > 1);
-  const parts = isMixed ? partsAmong(judged, stageOf).map((it) => ({ ...it, sum: sumOf(it.judged) })) : [];
-  const isKept = bundle.keepsResources ?? (judged.length > 0 && judged.every((it) => it.deployment.keepsResources));
+  const summary = summarize(evaluated);
+  const { digest, chartVersion, versions, byVariant } = getContent(bundle, summary, evaluated);
+  const isMixed = isKnown && (summary.byId.size > 1 || summary.variants.size > 1);
+  const parts = isMixed ? splitIntoParts(evaluated, getStage).map((it) => ({ ...it, summary: summarize(it.evaluated) })) : [];
+  const isKept = bundle.keepsResources ?? (evaluated.length > 0 && evaluated.every((it) => it.deployment.keepsResources));
   const facts: BundleFacts = {
     name,
     ...(app !== undefined && { app }),
@@ -44,34 +45,37 @@ export function factsOf(
     ...(versions.length > 0 && { versions }),
     ...(byVariant !== undefined && { byVariant }),
     ...(stages !== undefined && { stages }),
-    ...(parts.length > 0 && { parts: parts.map((it) => factsOfPart(bundle, it)) }),
+    ...(parts.length > 0 && { parts: parts.map((it) => computePartFacts(bundle, it)) }),
     ...(ownFiles !== undefined && { ownFiles }),
     ...(sourceLabels !== undefined && { sourceLabels }),
     ...(isKept && { keepsResources: true }),
   };
-  if (gitValues === undefined || judged.length === 0) return { facts };
-  const ofParts = parts.length > 0 && { parts: parts.map((it) => ({ ...it.part, optionIds: optionIdsOf(it.sum) })) };
-  return { facts, values: { from: gitValues, optionIds: optionIdsOf(sum), ...ofParts } };
+  if (gitValues === undefined || evaluated.length === 0) return { facts };
+  const partValues = parts.length > 0 && { parts: parts.map((it) => ({ ...it.part, optionIds: listOptionIds(it.summary) })) };
+  return { facts, values: { from: gitValues, optionIds: listOptionIds(summary), ...partValues } };
 }
 
-type StageOf = Parameters<typeof partsAmong>[1];
+type StageGetter = Parameters<typeof splitIntoParts>[1];
 
-function factsOfPart(bundle: BundleRecord, { part, judged, sum }: JudgedPart & { readonly sum: Sum }): PartFacts {
-  const { digest, chartVersion, versions } = contentOf(bundle, sum, judged);
+function computePartFacts(
+  bundle: BundleRecord,
+  { part, evaluated, summary }: EvaluatedPart & { readonly summary: DeploymentSummary },
+): PartFacts {
+  const { digest, chartVersion, versions } = getContent(bundle, summary, evaluated);
   return { digest, ...part, ...(chartVersion !== "" && { chartVersion }), ...(versions.length > 0 && { versions }) };
 }
 
-function sumOf(judged: readonly JudgedDeployment[]): Sum {
-  const sum: Sum = { chartVersions: new Set(), variants: new Set(), byId: new Map() };
+function summarize(evaluated: readonly EvaluatedDeployment[]): DeploymentSummary {
+  const summary: DeploymentSummary = { chartVersions: new Set(), variants: new Set(), byId: new Map() };
   let last: BundleDeploymentRecord | undefined;
-  for (const { deployment, assignment } of judged) {
-    if (hasFormerIds(assignment) || (last !== undefined && isSameContent(last, deployment))) continue;
+  for (const { deployment, assignment } of evaluated) {
+    if (hasOutdatedIds(assignment) || (last !== undefined && isSameContent(last, deployment))) continue;
     last = deployment;
-    if (deployment.chartVersion !== undefined) sum.chartVersions.add(deployment.chartVersion);
-    sum.variants.add(deployment.variant ?? "");
-    sum.byId.set(deployment.stagedDeploymentId, deployment.variant ?? "");
+    if (deployment.chartVersion !== undefined) summary.chartVersions.add(deployment.chartVersion);
+    summary.variants.add(deployment.variant ?? "");
+    summary.byId.set(deployment.stagedDeploymentId, deployment.variant ?? "");
   }
-  return sum;
+  return summary;
 }
 
 function isSameContent(one: BundleDeploymentRecord, other: BundleDeploymentRecord): boolean {
@@ -86,37 +90,37 @@ function isSameContent(one: BundleDeploymentRecord, other: BundleDeploymentRecor
  * The value of `BundleFacts.digest`. A deployment id is the id of the content, a colon, and a hash of the options. The id does
  * not cover `dependsOn`, so `isBlocked` is hashed with the options.
  */
-function digestOf({ digests }: BundleRecord, { byId }: Sum, isBlocked: boolean): string {
-  const files = [...byId].map(([id, variant]) => ofVariant(digests, variant) ?? id.slice(0, id.lastIndexOf(":")));
+function computeDigest({ digests }: BundleRecord, { byId }: DeploymentSummary, isBlocked: boolean): string {
+  const files = [...byId].map(([id, variant]) => getByVariant(digests, variant) ?? id.slice(0, id.lastIndexOf(":")));
   const options = [...byId.keys()].map((id) => id.slice(id.lastIndexOf(":") + 1));
-  const hashOf = (all: readonly string[]) => shortHash([...new Set(all)].sort().join());
-  return writeDigest({ files: hashOf(files), options: hashOf([...options, String(isBlocked)]) });
+  const hashAll = (all: readonly string[]) => toShortHash([...new Set(all)].sort().join());
+  return serializeDigest({ files: hashAll(files), options: hashAll([...options, String(isBlocked)]) });
 }
 
 const noVersions = { chartVersion: "", versions: [] };
 
-type Content = ReturnType<typeof versionsOf> & Pick<BundleFacts, "byVariant"> & { readonly digest: string };
+type Content = ReturnType<typeof computeVersions> & Pick<BundleFacts, "byVariant"> & { readonly digest: string };
 
 /** A cache, because each verdict asks for each bundle in each stage, and few answers change during a rollout. */
-const knownContents = new WeakMap<BundleRecord, { sum: Sum; isBlocked: boolean; content: Content }[]>();
-const knownContentsMax = 24;
+const contentCache = new WeakMap<BundleRecord, { summary: DeploymentSummary; isBlocked: boolean; content: Content }[]>();
+const contentCacheMax = 24;
 
-function contentOf(bundle: BundleRecord, sum: Sum, judged: readonly JudgedDeployment[]): Content {
-  const isBlocked = judged.some(isBlockedWithoutWork);
-  const known = knownContents.get(bundle) ?? [];
-  const found = known.find((it) => it.isBlocked === isBlocked && isSameSum(it.sum, sum));
+function getContent(bundle: BundleRecord, summary: DeploymentSummary, evaluated: readonly EvaluatedDeployment[]): Content {
+  const isBlocked = evaluated.some(isBlockedWithoutWork);
+  const cached = contentCache.get(bundle) ?? [];
+  const found = cached.find((it) => it.isBlocked === isBlocked && isSameSummary(it.summary, summary));
   if (found !== undefined) return found.content;
-  const each = [...sum.variants].sort().map((it) => [it, ofVariant(bundle.versions, it) ?? []] as const);
+  const each = [...summary.variants].sort().map((it) => [it, getByVariant(bundle.versions, it) ?? []] as const);
   const differs = each.some(([, it]) => !isSameValue(it, each[0]?.[1]));
   const byVariant = differs ? { byVariant: Object.fromEntries(each) } : {};
-  const content = { digest: digestOf(bundle, sum, isBlocked), ...versionsOf(bundle, sum), ...byVariant };
+  const content = { digest: computeDigest(bundle, summary, isBlocked), ...computeVersions(bundle, summary), ...byVariant };
   // A template can give each cluster an id of its own. Such sums are too large to keep.
-  if (sum.byId.size <= knownContentsMax)
-    knownContents.set(bundle, [{ sum, isBlocked, content }, ...known.slice(0, knownContentsMax)]);
+  if (summary.byId.size <= contentCacheMax)
+    contentCache.set(bundle, [{ summary, isBlocked, content }, ...cached.slice(0, contentCacheMax)]);
   return content;
 }
 
-function isSameSum(one: Sum, other: Sum): boolean {
+function isSameSummary(one: DeploymentSummary, other: DeploymentSummary): boolean {
   if (one.byId.size !== other.byId.size) return false;
   for (const [id, variant] of one.byId) if (other.byId.get(id) !== variant) return false;
   return isSameSet(one.variants, other.variants) && isSameSet(one.chartVersions, other.chartVersions);
@@ -131,20 +135,27 @@ function isSameSet(one: ReadonlySet<string>, other: ReadonlySet<string>): boolea
  * The bundle's chart and image versions on the target. The chart in the Bundle's files is preferred to `helm.version`, which may
  * be a range. `helm.version` is still needed, because a Bundle that Fleet keeps in a registry has no files.
  */
-function versionsOf({ versions }: BundleRecord, sum: Sum): { chartVersion: string; versions: readonly Version[] } {
-  if (versions === undefined && sum.chartVersions.size === 0) return noVersions;
-  const read = [...sum.variants].sort().flatMap((it) => ofVariant(versions, it) ?? []);
+function computeVersions(
+  { versions }: BundleRecord,
+  summary: DeploymentSummary,
+): { chartVersion: string; versions: readonly Version[] } {
+  if (versions === undefined && summary.chartVersions.size === 0) return noVersions;
+  const read = [...summary.variants].sort().flatMap((it) => getByVariant(versions, it) ?? []);
   const charts = new Set(read.filter((it) => it.kind === "chart").map((it) => it.version));
-  const named = [...(charts.size > 0 ? charts : sum.chartVersions)].sort();
-  const asked = charts.size > 0 ? [] : named.filter(isExact).map((version): Version => ({ kind: "chart", name: "", version }));
-  return { chartVersion: named.slice(0, limits.namesInDescriptionMax).join(", "), versions: listedVersions([...asked, ...read]) };
+  const named = [...(charts.size > 0 ? charts : summary.chartVersions)].sort();
+  const requested =
+    charts.size > 0 ? [] : named.filter(isExactVersion).map((version): Version => ({ kind: "chart", name: "", version }));
+  return {
+    chartVersion: named.slice(0, limits.namesInDescriptionMax).join(", "),
+    versions: normalizeVersions([...requested, ...read]),
+  };
 }
 
-function optionIdsOf({ byId }: Sum): readonly string[] {
+function listOptionIds({ byId }: DeploymentSummary): readonly string[] {
   return [...new Set([...byId.keys()].map((it) => it.slice(-optionIdLength)))].sort().slice(0, optionIdsMax);
 }
 
 /** True if the agent has nothing new to apply, and yet waits for another bundle. */
-function isBlockedWithoutWork({ assignment, deployment }: JudgedDeployment): boolean {
+function isBlockedWithoutWork({ assignment, deployment }: EvaluatedDeployment): boolean {
   return assignment.health.code === "DependencyWait" && deployment.appliedDeploymentId === deployment.stagedDeploymentId;
 }

@@ -14,7 +14,7 @@ export interface NamedApps {
   /** The stage of the apps' GitRepo, if the GitRepo names a stage. */
   readonly stage?: string | undefined;
   /** The stages or clusters that the message concerns. Absent if it is about all clusters, and none of them gives a stage. */
-  readonly on?: NamedPlaces | undefined;
+  readonly on?: NamedLocation | undefined;
   /** Set if the apps are on exactly one cluster. */
   readonly cluster?: string | undefined;
   /** Set if the apps are on several clusters, and these are few enough to name. */
@@ -51,7 +51,7 @@ export interface NamedApp extends AppName {
   /** Only with `isRemoved`: see `BundleChange.keepsResources`. */
   readonly keepsResources?: true | undefined;
   /** Set if it differs from `NamedApps.on`. */
-  readonly on?: NamedPlaces | undefined;
+  readonly on?: NamedLocation | undefined;
   /** Set in place of `version` if the stages have different versions. */
   readonly byStage?: readonly StageVersion[] | undefined;
 }
@@ -61,7 +61,7 @@ export interface StageVersion extends Pick<NamedApp, "version" | "before" | "of"
 }
 
 /** Where a statement is true. */
-export interface NamedPlaces {
+export interface NamedLocation {
   /** From development to production. */
   readonly stages: readonly string[];
   /** The number of clusters without a stage, and their names if they are few. */
@@ -72,7 +72,7 @@ export interface NamedPlaces {
 }
 
 /** `count` of the `total` clusters that an app has in a stage, with their names if they are few. */
-export interface PartOfStage extends Pick<NamedPlaces, "count" | "clusters"> {
+export interface PartOfStage extends Pick<NamedLocation, "count" | "clusters"> {
   readonly stage: string;
   readonly total: number;
 }

@@ -1,8 +1,8 @@
-import { clusterKeyOf } from "../../fleet/record-key.ts";
+import { getClusterKey } from "../../fleet/record-key.ts";
 import { limits } from "../../limits.ts";
-import { type Judged, type JudgedDeployment, isLabelled } from "./judged.ts";
+import { type ClusterEvaluation, type EvaluatedDeployment, hasCommitLabel } from "./evaluate-deployment.ts";
 import type { ClusterCounts, Reason } from "../rollout.ts";
-import { reasonsOf } from "../reasons/waits.ts";
+import { collectReasons } from "../reasons/waits.ts";
 
 type Status = keyof typeof severity;
 /** A cluster has the status of its worst bundle. */
@@ -18,33 +18,41 @@ export interface ClusterVerdict {
 }
 
 /** The clusters that `countClusters` counts, without a limit. */
-export function listClusters(judged: readonly Judged[], failing: ReadonlySet<Judged>): readonly ClusterVerdict[] {
-  const { clusters, statusOf } = worstByCluster(judged, failing);
-  const byCluster = Map.groupBy(judged, (it) => it.clusterId);
+export function listClusterVerdicts(
+  evaluated: readonly ClusterEvaluation[],
+  failing: ReadonlySet<ClusterEvaluation>,
+): readonly ClusterVerdict[] {
+  const { clusters, getStatus } = findWorstByCluster(evaluated, failing);
+  const byCluster = Map.groupBy(evaluated, (it) => it.clusterId);
   return [...clusters].map(([id, it]) => {
     const own = byCluster.get(id) ?? [];
-    const { deployment } = own.find((one): one is JudgedDeployment => "deployment" in one) ?? {};
-    return { name: it.cluster, key: deployment ? clusterKeyOf(deployment) : "", status: statusOf(it), reasons: reasonsOf(own) };
+    const { deployment } = own.find((one): one is EvaluatedDeployment => "deployment" in one) ?? {};
+    return {
+      name: it.cluster,
+      key: deployment ? getClusterKey(deployment) : "",
+      status: getStatus(it),
+      reasons: collectReasons(own),
+    };
   });
 }
 
-function worstByCluster(judged: readonly Judged[], failing: ReadonlySet<Judged>) {
-  const statusOf = (it: Judged): Status =>
-    failing.size > 0 && failing.has(it) ? "failed" : isLabelled(it) ? it.verdict.status : "updating";
-  const clusters = new Map<string, Judged>();
-  for (const it of judged) {
-    const known = clusters.get(it.clusterId);
-    if (known === undefined || severity[statusOf(it)] > severity[statusOf(known)]) clusters.set(it.clusterId, it);
+function findWorstByCluster(evaluated: readonly ClusterEvaluation[], failing: ReadonlySet<ClusterEvaluation>) {
+  const getStatus = (it: ClusterEvaluation): Status =>
+    failing.size > 0 && failing.has(it) ? "failed" : hasCommitLabel(it) ? it.verdict.status : "updating";
+  const clusters = new Map<string, ClusterEvaluation>();
+  for (const it of evaluated) {
+    const worst = clusters.get(it.clusterId);
+    if (worst === undefined || severity[getStatus(it)] > severity[getStatus(worst)]) clusters.set(it.clusterId, it);
   }
   clusters.delete("");
-  return { clusters, statusOf };
+  return { clusters, getStatus };
 }
 
-export function countClusters(judged: readonly Judged[], failing: ReadonlySet<Judged>): ClusterCounts {
-  const { clusters, statusOf } = worstByCluster(judged, failing);
+export function countClusters(evaluated: readonly ClusterEvaluation[], failing: ReadonlySet<ClusterEvaluation>): ClusterCounts {
+  const { clusters, getStatus } = findWorstByCluster(evaluated, failing);
   const names: Record<Status, string[]> = { ready: [], updating: [], paused: [], offline: [], failed: [] };
-  for (const it of clusters.values()) names[statusOf(it)].push(it.cluster);
-  const listed = (status: Status) => names[status].sort().slice(0, limits.listedClustersMax);
+  for (const it of clusters.values()) names[getStatus(it)].push(it.cluster);
+  const listNames = (status: Status) => names[status].sort().slice(0, limits.listedClustersMax);
   return {
     total: clusters.size,
     ready: names.ready.length,
@@ -52,9 +60,9 @@ export function countClusters(judged: readonly Judged[], failing: ReadonlySet<Ju
     offline: names.offline.length,
     paused: names.paused.length,
     updating: names.updating.length,
-    offlineNames: listed("offline"),
-    pausedNames: listed("paused"),
-    failedNames: listed("failed"),
-    updatingNames: listed("updating"),
+    offlineNames: listNames("offline"),
+    pausedNames: listNames("paused"),
+    failedNames: listNames("failed"),
+    updatingNames: listNames("updating"),
   };
 }

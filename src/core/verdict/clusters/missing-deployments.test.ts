@@ -2,11 +2,11 @@ import { expect, test } from "vitest";
 import type { GitRepoView } from "../../fleet/inventory.ts";
 import { newMemory } from "../tracking/memory.ts";
 import { MissingDeployments } from "./missing-deployments.ts";
-import { wholeClaim } from "../scope.ts";
-import type { Blockers } from "../reasons/waits.ts";
+import { unnamedTargetMatch } from "../scope.ts";
+import type { RolloutBlockers } from "../reasons/waits.ts";
 
 const web = ["dev-1", "dev-2"];
-const nothing: Blockers = { failures: new Map(), isExcused: false };
+const nothing: RolloutBlockers = { failures: new Map(), isDeadlineExempt: false };
 
 /** `made`: by bundle, the clusters that have its BundleDeployment. A cluster's name begins with its target. */
 function missingOf(
@@ -21,8 +21,8 @@ function missingOf(
     bundleDeployments: new Map(deployments.entries()),
     clusters: () => known.map((name) => ({ namespace: "n", name, uid: name, displayName: name })),
   } as unknown as GitRepoView;
-  const claimOn = (it: { clusterName: string }) => ({ ...wholeClaim, target: it.clusterName.split("-")[0] ?? "" });
-  return new MissingDeployments({ view, memory: newMemory(), claimOn }, blockers);
+  const matchTarget = (it: { clusterName: string }) => ({ ...unnamedTargetMatch, target: it.clusterName.split("-")[0] ?? "" });
+  return new MissingDeployments({ view, memory: newMemory(), matchTarget }, blockers);
 }
 
 test.each<[string, boolean, ...Parameters<typeof missingOf>]>([
@@ -36,7 +36,7 @@ test.each<[string, boolean, ...Parameters<typeof missingOf>]>([
 });
 
 const heldBack = { partition: "canary", missing: ["n/prod-1"] };
-const excused = { ...nothing, isExcused: true };
+const excused = { ...nothing, isDeadlineExempt: true };
 const failed = (bundle: string) => ({
   ...nothing,
   failures: new Map([[bundle, { target: "dev", cluster: "dev-1", isBehindStop: false }]]),
@@ -64,5 +64,5 @@ test.each<[string, Parameters<typeof missingOf>[1], string, string, string]>([
   ["another bundle failed", { blockers: failed("api") }, "", "excused", ""],
 ])("what a missing BundleDeployment waits for if %s", (_name, fleet, clusterId, on, message) => {
   const judged = { clusterId, reason: { code: "ClusterMissing" }, verdict: { okMs: Infinity }, waitsFor: { on, message } };
-  expect(missingOf({ web }, fleet).judge("prod")).toMatchObject([judged]);
+  expect(missingOf({ web }, fleet).evaluate("prod")).toMatchObject([judged]);
 });

@@ -2,7 +2,7 @@ import type { ClusterRecord, GitRepoRecord } from "../../fleet/record.ts";
 import type { Assignment } from "../tracking/assignment.ts";
 
 /** A cluster is often registered before its workers, its storage and its operators are ready. Its apps get this long to start. */
-export const startMaxMs = 1_800_000;
+export const newClusterGraceMs = 1_800_000;
 /** Rancher registers a cluster before it makes the machines. So the agent's first work can come this much later. */
 const newForMs = 3_600_000;
 
@@ -10,7 +10,7 @@ const newForMs = 3_600_000;
  * Since when a bundle has been trying to start on a cluster that joined after its GitRepo was made; Infinity if it has run there,
  * or if the cluster was not new then. No change is to blame for such trouble.
  */
-export function startingSinceMs(
+export function getStartingSinceMs(
   { hasRun, hasEverRun, health, earlier }: Assignment,
   { cluster, gitRepo }: { readonly cluster: ClusterRecord | null; readonly gitRepo: GitRepoRecord },
 ): number {

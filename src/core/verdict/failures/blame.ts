@@ -1,37 +1,37 @@
 import type { Assignment } from "../tracking/assignment.ts";
-import { remainingTrouble } from "../tracking/earlier-trouble.ts";
-import type { Adopted, Standing } from "./failure-states.ts";
+import { getRemainingProblem } from "../tracking/earlier-problem.ts";
+import type { AdoptedFailure, PreexistingFailure } from "./failure-states.ts";
 import type { RolloutMemory } from "../tracking/memory.ts";
 import type { Failure } from "../rollout.ts";
-import { noCauseCommit } from "../blanks.ts";
+import { noCauseCommit } from "../empty-values.ts";
 
 // Trouble belongs to the commit that had last changed the object when the trouble began.
 
 /** Which commit is blamed for the problem of one Bundle or BundleDeployment. */
 export interface Blame {
   /** When the problem began, if that was before the commit reached the object; otherwise Infinity. */
-  readonly standingSinceMs: number;
-  /** With `standingSinceMs`: see `Standing.causeCommit`. It may be `noCauseCommit`. */
+  readonly preexistingSinceMs: number;
+  /** With `standingSinceMs`: see `PreexistingFailure.causeCommit`. It may be `noCauseCommit`. */
   readonly causeCommit: string;
 }
 
-const own: Blame = { standingSinceMs: Infinity, causeCommit: noCauseCommit };
+const currentCommitBlame: Blame = { preexistingSinceMs: Infinity, causeCommit: noCauseCommit };
 
 /**
  * Decides whether an object's problem is blamed on the rollout's commit, or is standing. `sinceMs`: when the problem began to
  * count for the present work; Infinity if there is no problem.
  */
-export function blameOf(
+export function assignBlame(
   assignment: Assignment,
   { changedBy, sinceMs }: { changedBy: string; sinceMs: number },
   { key, commitMs }: RolloutMemory,
 ): Blame {
-  if (sinceMs === Infinity) return own;
-  const earlier = showsSymptom(assignment) || assignment.health.code === "Modified" ? remainingTrouble(assignment) : null;
+  if (sinceMs === Infinity) return currentCommitBlame;
+  const earlier = showsSymptom(assignment) || assignment.health.code === "Modified" ? getRemainingProblem(assignment) : null;
   if (earlier !== null && earlier.commit !== key?.commit && (earlier.commit !== "" || earlier.sinceMs < commitMs))
-    return { standingSinceMs: earlier.sinceMs, causeCommit: earlier.commit };
-  if (changedBy === key?.commit || sinceMs >= commitMs) return own;
-  return { standingSinceMs: sinceMs, causeCommit: changedBy || closedCause(assignment, key?.commit) };
+    return { preexistingSinceMs: earlier.sinceMs, causeCommit: earlier.commit };
+  if (changedBy === key?.commit || sinceMs >= commitMs) return currentCommitBlame;
+  return { preexistingSinceMs: sinceMs, causeCommit: changedBy || findEarlierCauseCommit(assignment, key?.commit) };
 }
 
 /** True if the object has an error or unready resources. `errorMs` is tested because a retry briefly hides the error's code. */
@@ -43,24 +43,27 @@ function showsSymptom({ health: { code, errorMs } }: Assignment): boolean {
  * The earlier commit to blame if an object breaks after that commit's change has run; "" if there is none. A commit is blamed for
  * errors and unready resources, but not for what someone does to the cluster or its agent.
  */
-export function closedCause(assignment: Assignment, current: string | undefined): string {
+export function findEarlierCauseCommit(assignment: Assignment, current: string | undefined): string {
   return showsSymptom(assignment) && assignment.givenBy !== current ? assignment.givenBy : "";
 }
 
 /** Sums up standing problems. The oldest gives the time. The newest gives the cause, because older ones have been reported. */
-export function standingOf(failing: readonly (Blame & { readonly changedBy: string })[], memory: RolloutMemory): Standing {
-  const sorted = failing.toSorted((one, other) => one.standingSinceMs - other.standingSinceMs);
-  const { standingSinceMs = 0 } = sorted[0] ?? {};
+export function summarizePreexisting(
+  failing: readonly (Blame & { readonly changedBy: string })[],
+  memory: RolloutMemory,
+): PreexistingFailure {
+  const sorted = failing.toSorted((one, other) => one.preexistingSinceMs - other.preexistingSinceMs);
+  const { preexistingSinceMs = 0 } = sorted[0] ?? {};
   const causeCommit = sorted.findLast((it) => it.causeCommit !== noCauseCommit)?.causeCommit;
   return {
-    standingSinceMs,
+    standingSinceMs: preexistingSinceMs,
     ...(causeCommit !== undefined && { causeCommit }),
-    ...(standingSinceMs >= memory.commitMs && { beganLater: true }),
+    ...(preexistingSinceMs >= memory.commitMs && { beganLater: true }),
     ...(failing.some((it) => it.changedBy === memory.key?.commit) && { hasOpenChange: true }),
   };
 }
 
 /** The failure as seen by a commit that is blamed for it. */
-export function adopted({ standingSinceMs: _sinceMs, ...failure }: Failure): Failure & Adopted {
-  return failure as Failure & Adopted;
+export function adoptFailure({ standingSinceMs: _sinceMs, ...failure }: Failure): Failure & AdoptedFailure {
+  return failure as Failure & AdoptedFailure;
 }

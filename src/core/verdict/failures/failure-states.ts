@@ -1,11 +1,14 @@
 // The fields of a failure are flat, because stored messages have that format. A field that a state lacks has the type `never` in
 // that state. So the field can be read from any failure, but set only where it has a meaning.
 
-/** Which commit is blamed for a failure. A verdict gives `Caused` or `Standing`. Only `adopted` (blame.ts) makes an `Adopted`. */
-export type Origin = Caused | Standing | Adopted;
+/**
+ * Which commit is blamed for a failure. A verdict gives `CausedFailure` or `PreexistingFailure`. Only `adopted` (blame.ts) makes
+ * an `AdoptedFailure`.
+ */
+export type FailureOrigin = CausedFailure | PreexistingFailure | AdoptedFailure;
 
 /** The rollout's commit is blamed for the failure. */
-export interface Caused {
+export interface CausedFailure {
   readonly standingSinceMs?: never;
   readonly causeCommit?: never;
   readonly beganLater?: never;
@@ -14,7 +17,7 @@ export interface Caused {
 }
 
 /** The rollout's commit is not blamed. The trouble is older and the commit did not fix it, or else the commit changed nothing. */
-export interface Standing {
+export interface PreexistingFailure {
   /** When the oldest trouble began. Only this state has the field, so code tests it to recognize a standing failure. */
   readonly standingSinceMs: number;
   /** The commit that had last changed the failing object when the trouble began. Absent if that is not known, and never "". */
@@ -30,17 +33,19 @@ export interface Standing {
 declare const isAdopted: unique symbol;
 
 /** A failure that is reported as a commit's own, whatever the verdict said. The remaining fields still describe that verdict. */
-export interface Adopted extends Partial<Omit<Standing, "standingSinceMs">> {
+export interface AdoptedFailure extends Partial<Omit<PreexistingFailure, "standingSinceMs">> {
   readonly standingSinceMs?: never;
   /** This exists only in the type, so that no literal can claim the state. */
   readonly [isAdopted]: true;
 }
 
-/** What is wrong. A verdict gives `Faulty` or `OnlyModified`. Only a stream knows what ran before, and so finds `Drifted`. */
-export type Damage = Faulty | OnlyModified | Drifted;
+/**
+ * What is wrong. A verdict gives `OtherFailure` or `OnlyModified`. Only a stream knows what ran before, and so finds `Drifted`.
+ */
+export type DriftState = OtherFailure | OnlyModified | Drifted;
 
 /** Something is wrong other than live resources that differ from the commit. */
-interface Faulty {
+interface OtherFailure {
   readonly isOnlyModified?: never;
   readonly isDrift?: never;
 }
@@ -56,6 +61,6 @@ interface OnlyModified {
 interface Drifted {
   /** Drift is a case of `OnlyModified`, so a test of this field finds drift too. */
   readonly isOnlyModified: true;
-  /** The commit ran unmodified before (`withDrift`). */
+  /** The commit ran unmodified before (`markDrift`). */
   readonly isDrift: true;
 }

@@ -1,129 +1,145 @@
 import { limits } from "../../limits.ts";
-import type { Alarm } from "../alarm.ts";
-import { blameOf, standingOf } from "./blame.ts";
-import type { Caused } from "./failure-states.ts";
-import { type Findings, bundlesWithError } from "../reasons/find-reasons.ts";
-import { healthMessage } from "../tracking/health.ts";
-import { isUnreadable, jobFailure } from "./job-failure.ts";
-import type { JudgedDeployment } from "../clusters/judged.ts";
-import { graceEndMs } from "../clusters/verdict-of.ts";
+import type { WakeTimer } from "../wake-timer.ts";
+import { assignBlame, summarizePreexisting } from "./blame.ts";
+import type { CausedFailure } from "./failure-states.ts";
+import { type ScopeFindings, listBundlesWithError } from "../reasons/find-reasons.ts";
+import { formatHealthMessage } from "../tracking/health.ts";
+import { isRepoUnreadable, buildJobFailure } from "./job-failure.ts";
+import type { EvaluatedDeployment } from "../clusters/evaluate-deployment.ts";
+import { getGraceEndMs } from "../clusters/compute-verdict.ts";
 import type { Scope } from "../scope.ts";
-import { overdueSentence } from "../reasons/reason-sentence.ts";
+import { formatOverdueSentence } from "../reasons/reason-sentence.ts";
 import { reasonCodes } from "../reasons/reason-codes.ts";
 import type { Failure, Reason } from "../rollout.ts";
-import { laterFailure } from "./standing-failure.ts";
-import type { Tally } from "../clusters/tally-clusters.ts";
-import { reasonsOf } from "../reasons/waits.ts";
-import { storeCause } from "../../released/cause.ts";
-import { termsOf } from "../../fleet/helm-op.ts";
+import { blameLaterFailure } from "./preexisting-failure.ts";
+import type { ClusterTally } from "../clusters/summarize-clusters.ts";
+import { collectReasons } from "../reasons/waits.ts";
+import { serializeCause } from "../../released/cause.ts";
+import { getSourceTerms } from "../../fleet/helm-op.ts";
 
 /**
  * Finds a problem that Fleet will not fix by itself, or has not fixed within its grace (fleet-facts §2.3); null if there is none.
  * The order is: the Job, a refusal, a bundle, clusters, and last any work that is overdue without an error.
  * A failure that the commit caused goes before a standing one.
  */
-export function findFailure(scope: Scope, found: { tally: Tally; findings: Findings }, alarm: Alarm): Failure | null {
+export function findFailure(
+  scope: Scope,
+  found: { tally: ClusterTally; findings: ScopeFindings },
+  timer: WakeTimer,
+): Failure | null {
   const { tally, findings } = found;
-  const ofJob = failedJob(scope, findings, alarm);
-  const late = overdue(scope, found, alarm);
+  const jobFailure = findJobFailure(scope, findings, timer);
+  const overdueReason = findOverdueReason(scope, found, timer);
   // All are computed, so that the alarm knows when another failure may become due.
   const failures = [
-    refusal(scope, findings, alarm),
-    ...bundleFailures(scope, alarm),
-    clusterFailure(scope, tally),
-    late === null ? null : deadlineFailure(scope, late),
+    findRejection(scope, findings, timer),
+    ...listBundleFailures(scope, timer),
+    findClusterFailure(scope, tally),
+    overdueReason === null ? null : buildDeadlineFailure(scope, overdueReason),
   ].filter((it) => it !== null);
-  return ofJob ?? failures.find((it) => it.standingSinceMs === undefined) ?? failures[0] ?? null;
+  return jobFailure ?? failures.find((it) => it.standingSinceMs === undefined) ?? failures[0] ?? null;
 }
 
-function failedJob(scope: Scope, { ofRollout }: Findings, alarm: Alarm): Failure | null {
-  const failed = ofRollout.filter((it) => it.code === "JobFailed");
+function findJobFailure(scope: Scope, { rolloutReasons }: ScopeFindings, timer: WakeTimer): Failure | null {
+  const failed = rolloutReasons.filter((it) => it.code === "JobFailed");
   const [first] = failed;
-  if (first === undefined || !alarm.passed(first.sinceMs + limits.jobFailedMs) || isUnreadable(scope)) return null;
-  return jobFailure(scope, failed);
+  if (first === undefined || !timer.hasPassed(first.sinceMs + limits.jobFailedMs) || isRepoUnreadable(scope)) return null;
+  return buildJobFailure(scope, failed);
 }
 
-export function clusterFailure(scope: Scope, tally: Pick<Tally, "failing" | "judged" | "change">): Failure | null {
-  const failing = tally.failing.toSorted((one, other) => rankOf(one) - rankOf(other));
-  const own = failing.filter((it) => it.standingSinceMs === Infinity);
-  const ordered = [...own, ...failing.filter((it) => it.standingSinceMs !== Infinity)];
+export function findClusterFailure(scope: Scope, tally: Pick<ClusterTally, "failing" | "evaluated" | "change">): Failure | null {
+  const failing = tally.failing.toSorted((one, other) => getRank(one) - getRank(other));
+  const own = failing.filter((it) => it.preexistingSinceMs === Infinity);
+  const ordered = [...own, ...failing.filter((it) => it.preexistingSinceMs !== Infinity)];
   const reason = ordered[0]?.reason ?? null;
   if (reason === null) return null;
-  const standing = own.length === 0 ? standingOf(failing, scope.memory) : laterFailure(tally, scope.memory);
+  const preexisting = own.length === 0 ? summarizePreexisting(failing, scope.memory) : blameLaterFailure(tally, scope.memory);
   if ((own.length === 0 ? failing : own).every((it) => it.verdict.isOverdue))
-    return { ...deadlineFailure(scope, reason), ...standing };
+    return { ...buildDeadlineFailure(scope, reason), ...preexisting };
   const clusters = ordered
     .filter((it) => !it.verdict.isOverdue)
     .slice(0, limits.listedClustersMax)
-    .map(({ cluster, deployment, assignment: { health }, reason: own, standingSinceMs }) => ({
+    .map(({ cluster, deployment, assignment: { health }, reason: own, preexistingSinceMs }) => ({
       cluster,
       bundle: deployment.bundleName,
-      message: healthMessage({
+      message: formatHealthMessage({
         ...health,
         message: own === null || own.code === "ClusterCommit" ? health.message : own.message,
-        brokenMs: Math.min(health.brokenMs, standingSinceMs),
+        brokenMs: Math.min(health.brokenMs, preexistingSinceMs),
       }),
     }));
   const message = clusters.find((it) => it.message !== "")?.message ?? "";
-  const isOnlyModified = failing.every(({ assignment: { health } }) => health.code === "Modified" && health.soundMs !== Infinity);
-  const failure: Failure = { kind: "cluster", message, clusters, ...standing };
+  const isOnlyModified = failing.every(
+    ({ assignment: { health } }) => health.code === "Modified" && health.okOrModifiedMs !== Infinity,
+  );
+  const failure: Failure = { kind: "cluster", message, clusters, ...preexisting };
   return isOnlyModified ? { ...failure, isOnlyModified } : failure;
 }
 
 /** The first cluster gives the failure's message. So an outage goes first, and clusters with only edited resources go last. */
-function rankOf({ assignment: { health } }: JudgedDeployment): number {
+function getRank({ assignment: { health } }: EvaluatedDeployment): number {
   if (health.outage.isOn) return 0;
-  return health.code === "Modified" && !health.lack.isOn ? 2 : 1;
+  return health.code === "Modified" && !health.missingResource.isOn ? 2 : 1;
 }
 
-function deadlineFailure({ view }: Scope, reason: Reason): Failure & Caused {
-  const message = overdueSentence(reason, termsOf(view.gitRepo.name));
+function buildDeadlineFailure({ view }: Scope, reason: Reason): Failure & CausedFailure {
+  const message = formatOverdueSentence(reason, getSourceTerms(view.gitRepo.name));
   return { kind: "deadline", message, clusters: [], ...(reasonCodes[reason.code].isStall && { isStall: true }) };
 }
 
-function refusal({ timing }: Scope, { ofRollout }: Findings, alarm: Alarm): Failure | null {
-  const refused = ofRollout.find((it) => it.code === "NotAccepted");
-  if (refused === undefined) return null;
+function findRejection({ timing }: Scope, { rolloutReasons }: ScopeFindings, timer: WakeTimer): Failure | null {
+  const rejected = rolloutReasons.find((it) => it.code === "NotAccepted");
+  if (rejected === undefined) return null;
   const graceMs = Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
-  return alarm.passed(refused.sinceMs + graceMs) ? { kind: "accepted", message: refused.message, clusters: [] } : null;
+  return timer.hasPassed(rejected.sinceMs + graceMs) ? { kind: "accepted", message: rejected.message, clusters: [] } : null;
 }
 
 /**
  * The errors of Bundles that have outlasted the grace. They get the grace because an error from before the commit can stay for a
  * while if Fleet's controller is down.
  */
-function bundleFailures({ view, memory, timing }: Scope, alarm: Alarm): readonly Failure[] {
+function listBundleFailures({ view, memory, timing }: Scope, timer: WakeTimer): readonly Failure[] {
   return [...memory.bundles].flatMap(([uid, assignment]): Failure[] => {
     const { health, labelledMs, changedBy } = assignment;
     const { code, errorMs, message } = health;
-    if (code !== "BundleError" || labelledMs === Infinity || !alarm.passed(graceEndMs(health, errorMs, { timing, memory })))
+    if (code !== "BundleError" || labelledMs === Infinity || !timer.hasPassed(getGraceEndMs(health, errorMs, { timing, memory })))
       return [];
-    const blame = blameOf(assignment, { changedBy, sinceMs: errorMs }, memory);
+    const blame = assignBlame(assignment, { changedBy, sinceMs: errorMs }, memory);
     const failure: Failure = {
       kind: "bundle",
-      message: storeCause({ bundle: view.bundles.get(uid)?.name, text: message }),
+      message: serializeCause({ bundle: view.bundles.get(uid)?.name, text: message }),
       clusters: [],
     };
-    return [blame.standingSinceMs === Infinity ? failure : { ...failure, ...standingOf([{ ...blame, changedBy }], memory) }];
+    return [
+      blame.preexistingSinceMs === Infinity
+        ? failure
+        : { ...failure, ...summarizePreexisting([{ ...blame, changedBy }], memory) },
+    ];
   });
 }
 
 /** Finds work that Fleet's controllers should have finished long ago, counted from the rollout's last progress. */
-function overdue(scope: Scope, { tally, findings }: { tally: Tally; findings: Findings }, alarm: Alarm): Reason | null {
+function findOverdueReason(
+  scope: Scope,
+  { tally, findings }: { tally: ClusterTally; findings: ScopeFindings },
+  timer: WakeTimer,
+): Reason | null {
   const { memory, timing } = scope;
-  const broken = bundlesWithError(findings);
-  const ofClusters = [...tally.waiting, ...tally.standing].filter(({ waitsFor }) => waitsFor === null || waitsFor.on === "fleet");
-  const candidates = [...findings.ofRollout, ...reasonsOf(ofClusters)];
+  const broken = listBundlesWithError(findings);
+  const waitingClusters = [...tally.waiting, ...tally.preexisting].filter(
+    ({ waitsFor }) => waitsFor === null || waitsFor.on === "fleet",
+  );
+  const candidates = [...findings.rolloutReasons, ...collectReasons(waitingClusters)];
   const isLabelled = !candidates.some((it) => it.code === "BundleCommit" || it.code === "NoBundles");
   let found: Reason | null = null;
   for (const candidate of candidates) {
     const { code, sinceMs, bundle } = candidate;
     if (reasonCodes[code].deadline !== "rollout" || broken.has(bundle)) continue;
-    if (code === "GenerationNotObserved" && isUnreadable(scope)) continue;
+    if (code === "GenerationNotObserved" && isRepoUnreadable(scope)) continue;
     // Not failures: a missed Job with all bundles labelled (a poll will confirm it), and a commit with nothing to deploy.
     if (code === "JobNotSeen" && isLabelled) continue;
     if (code === "NoBundles" && memory.appliedMs !== Infinity) continue;
-    const isOver = alarm.passed(Math.max(sinceMs, memory.progressMs) + timing.notReadyDeadlineMs);
+    const isOver = timer.hasPassed(Math.max(sinceMs, memory.progressMs) + timing.notReadyDeadlineMs);
     if (isOver && (found === null || reasonCodes[code].rank < reasonCodes[found.code].rank)) found = candidate;
   }
   return found;

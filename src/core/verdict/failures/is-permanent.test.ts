@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isPermanent } from "./is-permanent.ts";
+import { isPermanentError } from "./is-permanent.ts";
 
 test.each([
   ["YAML parse error on web/templates/a.yaml: yaml: line 4: did not find expected key", true],
@@ -37,5 +37,5 @@ test.each([
   ],
   ["another operation (install/upgrade/rollback) is in progress", false],
 ])("%s: %s", (message, expected) => {
-  expect(isPermanent(message)).toBe(expected);
+  expect(isPermanentError(message)).toBe(expected);
 });

@@ -1,5 +1,5 @@
 /** Errors of the commit's own files, in the words of Helm, Go's templates and the API server. */
-const permanent = [
+const permanentErrors = [
   /YAML parse error|MalformedYAMLError|error converting YAML to JSON|\byaml: line \d+/,
   /" is invalid: |field is immutable|unknown field|field not declared in schema|failed to create typed patch object/,
   /cannot unmarshal \w+ into Go |values don't meet the specifications of the schema|cannot be handled as a /,
@@ -10,7 +10,7 @@ const permanent = [
  * Errors that look like invalid values, but may go away, because they depend on what else runs on the cluster. For example, a
  * chart can check for CRDs, or look up objects.
  */
-const temporary =
+const temporaryErrors =
   /already allocated|failed to allocate|failed calling webhook|\bCRDs?\b|error calling lookup|\bat <[^>]*\blookup /;
 
 /** A custom resource's field may come with a newer CRD, which another bundle is about to install. */
@@ -23,7 +23,7 @@ const fixedSchema = [
 ];
 
 /** True if no retry fixes the error, so that a grace period would only delay the report. An unknown error counts as temporary. */
-export function isPermanent(message: string): boolean {
+export function isPermanentError(message: string): boolean {
   if (unknownField.test(message) && !fixedSchema.some((it) => it.test(message))) return false;
-  return permanent.some((it) => it.test(message)) && !temporary.test(message);
+  return permanentErrors.some((it) => it.test(message)) && !temporaryErrors.test(message);
 }

@@ -1,19 +1,19 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { modifiedResources } from "../../fleet/patched-fields.ts";
-import type { JudgedDeployment } from "../clusters/judged.ts";
-import { remediesOf } from "./remedies.ts";
+import { readModifiedResources } from "../../fleet/patched-fields.ts";
+import type { EvaluatedDeployment } from "../clusters/evaluate-deployment.ts";
+import { buildRemedies } from "./remedies.ts";
 
 const secret = { apiVersion: "v1", kind: "Secret", namespace: "shop", name: "db" };
 
 /** The remedy for one bundle. Each argument is the entry of `modifiedStatus` on one cluster. */
 function yamlFor(...entries: readonly Record<string, unknown>[]): string {
   const judged = entries.map((it) => ({
-    deployment: { bundleName: "shop", modified: modifiedResources([{ ...it, patch: JSON.stringify(it["patch"]) }]) },
+    deployment: { bundleName: "shop", modified: readModifiedResources([{ ...it, patch: JSON.stringify(it["patch"]) }]) },
     assignment: { health: { code: "Modified" } },
   }));
-  return remediesOf(judged as unknown as JudgedDeployment[])[0]?.yaml ?? "";
+  return buildRemedies(judged as unknown as EvaluatedDeployment[])[0]?.yaml ?? "";
 }
 
 test("it has the paths of all clusters, each once, and no value", () => {

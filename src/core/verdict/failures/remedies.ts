@@ -1,6 +1,6 @@
-import { helmOpNameOf } from "../../fleet/helm-op.ts";
+import { getHelmOpName } from "../../fleet/helm-op.ts";
 import type { ModifiedResource } from "../../fleet/patched-fields.ts";
-import type { JudgedDeployment } from "../clusters/judged.ts";
+import type { EvaluatedDeployment } from "../clusters/evaluate-deployment.ts";
 import type { Remedy } from "../rollout.ts";
 
 export const remedySentences = [
@@ -15,25 +15,25 @@ export const remedyAdvice = remedySentences.join(" ");
 const yamlMax = 1_500;
 
 /** The sentence before a remedy's lines, as plain text. */
-export function remedyPlace({ bundle }: Remedy, gitRepo: string): string {
-  return helmOpNameOf(gitRepo) === null ? `Add to the fleet.yaml of ${bundle}:` : `Add to the spec of the HelmOp ${bundle}:`;
+export function formatRemedyIntro({ bundle }: Remedy, gitRepo: string): string {
+  return getHelmOpName(gitRepo) === null ? `Add to the fleet.yaml of ${bundle}:` : `Add to the spec of the HelmOp ${bundle}:`;
 }
 
 /** One remedy for each bundle that is Modified. A remedy covers all clusters of its bundle. */
-export function remediesOf(judged: readonly JudgedDeployment[]): readonly Remedy[] {
-  const modified = judged.filter((it) => it.assignment.health.code === "Modified" && it.deployment.modified !== undefined);
-  return sortedGroups(modified, (it) => it.deployment.bundleName).map(([bundle, same]) => ({
+export function buildRemedies(evaluated: readonly EvaluatedDeployment[]): readonly Remedy[] {
+  const modified = evaluated.filter((it) => it.assignment.health.code === "Modified" && it.deployment.modified !== undefined);
+  return groupAndSort(modified, (it) => it.deployment.bundleName).map(([bundle, same]) => ({
     bundle,
-    yaml: yamlOf(same.flatMap((it) => it.deployment.modified ?? [])),
+    yaml: formatDiffYaml(same.flatMap((it) => it.deployment.modified ?? [])),
   }));
 }
 
-function yamlOf(resources: readonly ModifiedResource[]): string {
+function formatDiffYaml(resources: readonly ModifiedResource[]): string {
   let yaml = "diff:\n  comparePatches:";
-  for (const [head, same] of sortedGroups(resources, headOf))
+  for (const [header, same] of groupAndSort(resources, formatEntryHeader))
     for (const [index, pointer] of [...new Set(same.flatMap((it) => it.pointers))].sort().entries()) {
       if (yaml.length > yamlMax) return `${yaml}\n# More fields differ.`;
-      yaml += `${index === 0 ? head : ""}\n        - ${scalar(pointer)}`;
+      yaml += `${index === 0 ? header : ""}\n        - ${formatYamlScalar(pointer)}`;
     }
   return yaml;
 }
@@ -42,18 +42,18 @@ function yamlOf(resources: readonly ModifiedResource[]): string {
  * The start of a resource's entry in `comparePatches`. It uses `jsonPointers`, because Fleet applies each of them alone. With
  * `operations`, one missing path would make Fleet drop all of the resource's operations.
  */
-function headOf({ apiVersion, kind, namespace, name }: ModifiedResource): string {
+function formatEntryHeader({ apiVersion, kind, namespace, name }: ModifiedResource): string {
   const fields = Object.entries({ apiVersion, kind, namespace, name }).filter(([, value]) => value !== "");
-  return `\n    - ${[...fields.map(([key, value]) => `${key}: ${scalar(value)}`), "jsonPointers:"].join("\n      ")}`;
+  return `\n    - ${[...fields.map(([key, value]) => `${key}: ${formatYamlScalar(value)}`), "jsonPointers:"].join("\n      ")}`;
 }
 
 /** Quotes a text that YAML could read as something else. Only printable ASCII is left, because a terminal may show it. */
-function scalar(text: string): string {
+function formatYamlScalar(text: string): string {
   const isPlain = /^[a-z/][\w./~-]*$/i.test(text) && !/^(?:y|n|yes|no|on|off|true|false|null)$/i.test(text);
-  const escaped = (it: string) => `\\U${(it.codePointAt(0) ?? 0).toString(16).padStart(8, "0")}`;
-  return isPlain ? text : JSON.stringify(text).replaceAll(/[^ -~]/gu, escaped);
+  const escapeCharacter = (it: string) => `\\U${(it.codePointAt(0) ?? 0).toString(16).padStart(8, "0")}`;
+  return isPlain ? text : JSON.stringify(text).replaceAll(/[^ -~]/gu, escapeCharacter);
 }
 
-function sortedGroups<Item>(items: readonly Item[], keyOf: (item: Item) => string): [string, Item[]][] {
-  return [...Map.groupBy(items, keyOf)].sort(([one], [other]) => (one < other ? -1 : 1));
+function groupAndSort<Item>(items: readonly Item[], getKey: (item: Item) => string): [string, Item[]][] {
+  return [...Map.groupBy(items, getKey)].sort(([one], [other]) => (one < other ? -1 : 1));
 }

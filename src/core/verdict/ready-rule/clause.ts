@@ -4,20 +4,20 @@ import type { ReasonCode } from "../reasons/reason-codes.ts";
  * A part of the rule that decides when a commit is deployed: its clauses in order, by their names in fleet-facts §1.3. A clause
  * returns null if it holds, and else why not. They have names so that a test can omit one and show why it is needed.
  */
-export type Clauses<Checked> = Readonly<Record<string, (subject: Checked) => Broken | null>>;
+export type Clauses<Subject> = Readonly<Record<string, (subject: Subject) => Violation | null>>;
 
-export interface Broken {
+export interface Violation {
   readonly code: ReasonCode;
   /** Fleet's message, or "". Untrusted. */
   readonly message: string;
 }
 
-export function broken(code: ReasonCode, message = ""): Broken {
+export function newViolation(code: ReasonCode, message = ""): Violation {
   return { code, message };
 }
 
 /** The first clause that does not hold; null if all do. */
-export function firstBroken<Checked>(clauses: Clauses<Checked>, subject: Checked): Broken | null {
+export function findViolation<Subject>(clauses: Clauses<Subject>, subject: Subject): Violation | null {
   for (const clause of Object.values(clauses)) {
     const found = clause(subject);
     if (found !== null) return found;
@@ -25,7 +25,7 @@ export function firstBroken<Checked>(clauses: Clauses<Checked>, subject: Checked
   return null;
 }
 
-export function allBroken<Checked>(clauses: Clauses<Checked>, subject: Checked): Broken[] {
+export function listViolations<Subject>(clauses: Clauses<Subject>, subject: Subject): Violation[] {
   return Object.values(clauses)
     .map((clause) => clause(subject))
     .filter((it) => it !== null);

@@ -1,5 +1,5 @@
 import type { GitRepoRecord } from "../../fleet/record.ts";
-import { type Clauses, broken } from "./clause.ts";
+import { type Clauses, newViolation } from "./clause.ts";
 
 /** The last seen state of the Job that writes the commit's bundles. */
 export type JobOutcome = "notSeen" | "unfinished" | "complete" | "failed";
@@ -14,7 +14,7 @@ export interface AppliedSubject {
   /** Replaces a missed Job: bundles exist, all are labelled with the commit, and a poll came after the rollout began. */
   readonly isAppliedWithoutJob: boolean;
   /** True if bundles exist, and all have the GitRepo's `forceSyncGeneration`. */
-  readonly haveBundlesSync: boolean;
+  readonly areBundlesForceSynced: boolean;
 }
 
 /**
@@ -28,26 +28,29 @@ export interface AppliedSubject {
  */
 export const appliedClauses: Clauses<AppliedSubject> = {
   commit: ({ gitRepo, commit }) => {
-    if (commit === "") return broken("NoCommit", gitRepo.gitPolling?.status === "False" ? gitRepo.gitPolling.message : "");
-    return gitRepo.commit === commit ? null : broken("NotAccepted", gitRepo.accepted?.message ?? "");
+    if (commit === "") return newViolation("NoCommit", gitRepo.gitPolling?.status === "False" ? gitRepo.gitPolling.message : "");
+    return gitRepo.commit === commit ? null : newViolation("NotAccepted", gitRepo.accepted?.message ?? "");
   },
-  accepted: ({ gitRepo }) => (gitRepo.accepted?.status === "False" ? broken("NotAccepted", gitRepo.accepted.message) : null),
+  accepted: ({ gitRepo }) =>
+    gitRepo.accepted?.status === "False" ? newViolation("NotAccepted", gitRepo.accepted.message) : null,
   observedGeneration: ({ gitRepo, jobOutcome }) =>
-    isObserved(gitRepo) || hasEnded(jobOutcome) ? null : broken("GenerationNotObserved"),
-  updateGeneration: ({ gitRepo, jobOutcome, haveBundlesSync }) =>
-    gitRepo.updateGeneration === gitRepo.forceSyncGeneration || hasEnded(jobOutcome) || haveBundlesSync
+    isObserved(gitRepo) || hasEnded(jobOutcome) ? null : newViolation("GenerationNotObserved"),
+  updateGeneration: ({ gitRepo, jobOutcome, areBundlesForceSynced }) =>
+    gitRepo.updateGeneration === gitRepo.forceSyncGeneration || hasEnded(jobOutcome) || areBundlesForceSynced
       ? null
-      : broken("ForceSyncNotObserved"),
+      : newViolation("ForceSyncNotObserved"),
   job: ({ jobOutcome, jobMessage, isAppliedWithoutJob }) => {
-    if (jobOutcome === "failed") return broken("JobFailed", jobMessage);
-    if (jobOutcome === "unfinished") return broken("JobUnfinished");
-    return jobOutcome === "complete" || isAppliedWithoutJob ? null : broken("JobNotSeen");
+    if (jobOutcome === "failed") return newViolation("JobFailed", jobMessage);
+    if (jobOutcome === "unfinished") return newViolation("JobUnfinished");
+    return jobOutcome === "complete" || isAppliedWithoutJob ? null : newViolation("JobNotSeen");
   },
   // Do not test `Stalled`: one failed poll sets it too, until Fleet's next reconcile, which can be much later
   // (fleet-facts §2.2).
   gitJobStatus: ({ gitRepo, jobOutcome, jobMessage }) => {
-    const isOfAttempt = jobOutcome === "failed" || (jobOutcome === "notSeen" && isObserved(gitRepo));
-    return isOfAttempt && gitRepo.gitJobStatus === "Failed" ? broken("JobFailed", gitRepo.stalled?.message || jobMessage) : null;
+    const isCurrentAttempt = jobOutcome === "failed" || (jobOutcome === "notSeen" && isObserved(gitRepo));
+    return isCurrentAttempt && gitRepo.gitJobStatus === "Failed"
+      ? newViolation("JobFailed", gitRepo.stalled?.message || jobMessage)
+      : null;
   },
 };
 

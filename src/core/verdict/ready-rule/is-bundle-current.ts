@@ -1,5 +1,5 @@
 import type { BundleRecord } from "../../fleet/record.ts";
-import { type Clauses, broken } from "./clause.ts";
+import { type Clauses, newViolation } from "./clause.ts";
 
 export interface BundleSubject {
   readonly bundle: BundleRecord;
@@ -11,20 +11,21 @@ export interface BundleSubject {
  * Fleet 0.15 the status can describe the old content (§1.2, W3).
  */
 export const bundleClauses: Clauses<BundleSubject> = {
-  notDeleting: ({ bundle }) => (bundle.deleting ? broken("BundleDeleting") : null),
-  commit: ({ bundle, commit }) => ((bundle.commit ?? commit) === commit ? null : broken("BundleCommit")),
+  notDeleting: ({ bundle }) => (bundle.deleting ? newViolation("BundleDeleting") : null),
+  commit: ({ bundle, commit }) => ((bundle.commit ?? commit) === commit ? null : newViolation("BundleCommit")),
   // Every edit of a HelmOp puts its version range back into the Bundle. Fleet shows an error until a poll resolves the range.
-  version: ({ bundle }) => (bundle.awaitsVersion === true ? broken("AwaitingVersion") : null),
+  version: ({ bundle }) => (bundle.awaitsVersion === true ? newViolation("AwaitingVersion") : null),
   // A cluster that joins can break the targeting of a generation that was observed long ago (fleet-facts §2.2).
   noError: ({ bundle: { ready } }) =>
-    ready?.status === "False" && ready.reason === "Error" && !summary.test(ready.message)
-      ? broken("BundleError", ready.message)
+    ready?.status === "False" && ready.reason === "Error" && !clusterSummary.test(ready.message)
+      ? newViolation("BundleError", ready.message)
       : null,
-  observedGeneration: ({ bundle }) => (bundle.observedGeneration === bundle.generation ? null : broken("BundleNotObserved")),
+  observedGeneration: ({ bundle }) =>
+    bundle.observedGeneration === bundle.generation ? null : newViolation("BundleNotObserved"),
 };
 
 /**
  * Matches Fleet's summary of clusters, such as `NotReady(2) [Cluster …]`. After an error is over, the condition keeps the reason
  * `Error` beside such a message until all clusters are ready.
  */
-const summary = /^\w+\(\d+\)/;
+const clusterSummary = /^\w+\(\d+\)/;

@@ -1,5 +1,5 @@
 import type { GitRepoRecord } from "../../fleet/record.ts";
-import { type Clauses, broken } from "./clause.ts";
+import { type Clauses, newViolation } from "./clause.ts";
 
 /** With a longer polling interval than this, a confirming poll would never come in time (fleet-facts §1.3). */
 const confirmingPollMaxMs = 60_000;
@@ -20,16 +20,19 @@ export interface ConfirmedSubject {
 export const confirmedClauses: Clauses<ConfirmedSubject> = {
   // A commit that is cloned by its SHA needs no confirmation.
   poll: ({ gitRepo, confirmedMs }) =>
-    confirmedMs !== Infinity || isPollTooLate(gitRepo) || isSha(gitRepo.revision) ? null : broken("AwaitingPoll"),
-  branchHead: ({ confirmedMs, isHeadMoved }) => (confirmedMs === Infinity && isHeadMoved ? broken("AwaitingBranchHead") : null),
+    confirmedMs !== Infinity || isPollingOffOrSlow(gitRepo) || isSha(gitRepo.revision) ? null : newViolation("AwaitingPoll"),
+  branchHead: ({ confirmedMs, isHeadMoved }) =>
+    confirmedMs === Infinity && isHeadMoved ? newViolation("AwaitingBranchHead") : null,
   // With both set, Fleet always labels with the revision but deploys the branch's head.
-  branchAndRevision: ({ gitRepo }) => (gitRepo.branch !== "" && gitRepo.revision !== "" ? broken("BranchAndRevision") : null),
+  branchAndRevision: ({ gitRepo }) =>
+    gitRepo.branch !== "" && gitRepo.revision !== "" ? newViolation("BranchAndRevision") : null,
   // After a revision changes, a Job may be named after the old commit until the next poll (fleet-facts §1.5).
-  revision: ({ gitRepo, commit }) => (isSha(gitRepo.revision) && gitRepo.revision !== commit ? broken("AwaitingPoll") : null),
+  revision: ({ gitRepo, commit }) =>
+    isSha(gitRepo.revision) && gitRepo.revision !== commit ? newViolation("AwaitingPoll") : null,
 };
 
 /** True if polling is off or slow (hourly with a webhook). No confirming poll would come in time, so only the settle time protects. */
-export function isPollTooLate({ pollingDisabled, pollingIntervalMs }: GitRepoRecord): boolean {
+export function isPollingOffOrSlow({ pollingDisabled, pollingIntervalMs }: GitRepoRecord): boolean {
   return pollingDisabled || pollingIntervalMs > confirmingPollMaxMs;
 }
 

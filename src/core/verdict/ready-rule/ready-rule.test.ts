@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { bundle, bundleDeployment, gitRepo, shaOf } from "../../../../bench/rollout-objects.ts";
-import { project } from "../../fleet/project.ts";
+import { projectObject } from "../../fleet/project.ts";
 import type { BundleDeploymentRecord, BundleRecord, GitRepoRecord } from "../../fleet/record.ts";
-import type { Reach } from "../tracking/assignment.ts";
-import { allBroken, firstBroken } from "./clause.ts";
+import type { RolloutReach } from "../tracking/assignment.ts";
+import { listViolations, findViolation } from "./clause.ts";
 import type { AppliedSubject } from "./is-applied.ts";
 import type { ConfirmedSubject } from "./is-confirmed.ts";
 import { readyRule } from "./ready-rule.ts";
@@ -17,7 +17,7 @@ const no = (message = "no", reason = "Error") => ({ status: "False", reason, mes
 const missed = { jobOutcome: "notSeen", isAppliedWithoutJob: true } as const;
 
 function recordOf<Record>(object: { readonly metadata: object }, fields: Partial<Record>): Record {
-  return { ...project({ ...object, metadata: { ...object.metadata, uid: "uid", generation: 1 } }), ...fields } as Record;
+  return { ...projectObject({ ...object, metadata: { ...object.metadata, uid: "uid", generation: 1 } }), ...fields } as Record;
 }
 
 test.each<[string, ReasonCode[], Partial<GitRepoRecord>, Partial<AppliedSubject>?]>([
@@ -27,7 +27,7 @@ test.each<[string, ReasonCode[], Partial<GitRepoRecord>, Partial<AppliedSubject>
   ["the spec has changed", ["GenerationNotObserved"], { generation: 2 }, missed],
   ["a sync was forced", ["ForceSyncNotObserved"], { forceSyncGeneration: 1 }, missed],
   ["the Job has completed, and Fleet has lost both generations", [], { generation: 2, forceSyncGeneration: 1 }],
-  ["only the Bundles show the forced sync", [], { forceSyncGeneration: 1 }, { ...missed, haveBundlesSync: true }],
+  ["only the Bundles show the forced sync", [], { forceSyncGeneration: 1 }, { ...missed, areBundlesForceSynced: true }],
   ["the Job runs", ["JobUnfinished"], {}, { jobOutcome: "unfinished" }],
   ["the Job was missed", ["JobNotSeen"], {}, { jobOutcome: "notSeen" }],
   ["a poll replaces a missed Job", [], {}, missed],
@@ -46,10 +46,10 @@ test.each<[string, ReasonCode[], Partial<GitRepoRecord>, Partial<AppliedSubject>
     jobOutcome: "complete",
     jobMessage: "",
     isAppliedWithoutJob: false,
-    haveBundlesSync: false,
+    areBundlesForceSynced: false,
   } as const;
   const subject = { gitRepo: recordOf(gitRepo(rollout), fields), ...complete, ...facts };
-  expect(allBroken(readyRule.applied, subject).map((it) => it.code)).toEqual(expected);
+  expect(listViolations(readyRule.applied, subject).map((it) => it.code)).toEqual(expected);
 });
 
 test.each<[string, ReasonCode[], Partial<GitRepoRecord>, Partial<ConfirmedSubject>?]>([
@@ -63,7 +63,7 @@ test.each<[string, ReasonCode[], Partial<GitRepoRecord>, Partial<ConfirmedSubjec
 ])("confirmed: %s: %j", (_name, expected, fields, facts = {}) => {
   const record = recordOf<GitRepoRecord>(gitRepo(rollout), { revision: "", branch: "", ...fields });
   const subject = { gitRepo: record, commit, confirmedMs: Infinity, isHeadMoved: false, ...facts };
-  expect(allBroken(readyRule.confirmed, subject).map((it) => it.code)).toEqual(expected);
+  expect(listViolations(readyRule.confirmed, subject).map((it) => it.code)).toEqual(expected);
 });
 
 test.each<[Partial<BundleRecord>, ReasonCode | undefined]>([
@@ -76,10 +76,10 @@ test.each<[Partial<BundleRecord>, ReasonCode | undefined]>([
   [{ ready: no("NotReady(2) [Cluster c0]") }, undefined],
   [{ generation: 2 }, "BundleNotObserved"],
 ])("a Bundle with %j: %s", (fields, expected) => {
-  expect(firstBroken(readyRule.bundle, { bundle: recordOf(bundle(rollout), fields), commit })?.code).toBe(expected);
+  expect(findViolation(readyRule.bundle, { bundle: recordOf(bundle(rollout), fields), commit })?.code).toBe(expected);
 });
 
-test.each<[Partial<BundleDeploymentRecord>, Reach, ReasonCode | undefined]>([
+test.each<[Partial<BundleDeploymentRecord>, RolloutReach, ReasonCode | undefined]>([
   [{}, "reached", undefined],
   [{ deleting: true }, "reached", "BundleDeleting"],
   [{ commit: "other" }, "reached", "ClusterCommit"],
@@ -102,5 +102,5 @@ test.each<[Partial<BundleDeploymentRecord>, Reach, ReasonCode | undefined]>([
   [{ monitored: no() }, "reached", "NotMonitored"],
 ])("a BundleDeployment with %j, %s: %s", (fields, reach, expected) => {
   const deployment = recordOf(bundleDeployment(rollout, "c0", "ready"), fields);
-  expect(firstBroken(readyRule.cluster, { deployment, commit, reach })?.code).toBe(expected);
+  expect(findViolation(readyRule.cluster, { deployment, commit, reach })?.code).toBe(expected);
 });

@@ -1,11 +1,11 @@
 import type { BundleDeploymentRecord } from "../../fleet/record.ts";
-import type { Alarm } from "../alarm.ts";
+import type { WakeTimer } from "../wake-timer.ts";
 import type { Assignment } from "../tracking/assignment.ts";
 import { reasonCodes } from "./reason-codes.ts";
 import type { Reason } from "../rollout.ts";
-import type { Verdict } from "../clusters/verdict-of.ts";
+import type { Verdict } from "../clusters/compute-verdict.ts";
 
-interface Waiting {
+interface WaitingDeployment {
   readonly deployment: BundleDeploymentRecord;
   readonly assignment: Assignment;
   readonly verdict: Verdict;
@@ -14,16 +14,17 @@ interface Waiting {
 }
 
 /** Adds to a cluster's reason what Fleet's own message leaves out: a Pod that blocks the fix, or an agent that is silent. */
-export function explainWait(reason: Reason, waiting: Waiting, alarm: Alarm): Reason {
-  const statefulSet = blockedStatefulSet(reason, waiting);
+export function explainWait(reason: Reason, waiting: WaitingDeployment, timer: WakeTimer): Reason {
+  const statefulSet = findBlockedStatefulSet(reason, waiting);
   if (statefulSet !== undefined)
     return { ...reason, code: "NotReady", message: `${statefulSet}: a broken Pod may be blocking the update; delete the Pod` };
-  // A wait that no person chose is excused only while the agent has not checked in (verdict-of.ts).
-  const { isExcused, isHarmless = false } = waiting.verdict;
-  const isSilent = isExcused && !isHarmless && reasonCodes[waiting.assignment.health.code ?? reason.code].work !== "settings";
-  const isUntouched = reason.code === "WaitApplied" && reason.message === "" && waiting.verdict.status === "updating";
-  const explained = isUntouched && alarm.passed(reason.sinceMs + pickUpMs) ? { ...reason, message: notPickedUp } : reason;
-  return isSilent ? { ...explained, checkinMs: waiting.lastSeenMs } : explained;
+  // A wait that no person chose is excused only while the agent has not checked in (compute-verdict.ts).
+  const { isDeadlineExempt, isTolerated = false } = waiting.verdict;
+  const awaitsCheckin =
+    isDeadlineExempt && !isTolerated && reasonCodes[waiting.assignment.health.code ?? reason.code].work !== "settings";
+  const isNotStarted = reason.code === "WaitApplied" && reason.message === "" && waiting.verdict.status === "updating";
+  const explained = isNotStarted && timer.hasPassed(reason.sinceMs + pickUpMs) ? { ...reason, message: notPickedUp } : reason;
+  return awaitsCheckin ? { ...explained, checkinMs: waiting.lastSeenMs } : explained;
 }
 
 /** A running agent picks a change up in a few seconds. But an agent that waits for a Helm hook shows nothing for longer. */
@@ -38,7 +39,7 @@ const brokenBeforeMs = 60_000;
  * Pod. So the fix is applied, and the agent's report does not change. This is not certain: the report also stays if the fix fails
  * in the same way under `podManagementPolicy: Parallel`, which Fleet does not show.
  */
-function blockedStatefulSet({ code, message }: Reason, { deployment, assignment }: Waiting): string | undefined {
+function findBlockedStatefulSet({ code, message }: Reason, { deployment, assignment }: WaitingDeployment): string | undefined {
   if (code !== "AwaitingAgent" && code !== "NotReady") return undefined;
   const isChangeApplied = assignment.staged !== "no" && deployment.appliedDeploymentId === deployment.deploymentId;
   if (!isChangeApplied || deployment.reportedMs + brokenBeforeMs > assignment.health.brokenMs) return undefined;

@@ -1,39 +1,39 @@
 import { limits } from "../../limits.ts";
-import type { Broken } from "../ready-rule/clause.ts";
+import type { Violation } from "../ready-rule/clause.ts";
 import { isSha } from "../ready-rule/is-confirmed.ts";
 import type { Scope } from "../scope.ts";
 import { type ReasonCode, reasonCodes } from "./reason-codes.ts";
 import type { Reason } from "../rollout.ts";
-import type { Tally } from "../clusters/tally-clusters.ts";
-import { reasonsOf } from "./waits.ts";
-import { whyNotApplied, whyNotConfirmed } from "../ready-rule/why-not-applied.ts";
+import type { ClusterTally } from "../clusters/summarize-clusters.ts";
+import { collectReasons } from "./waits.ts";
+import { checkCommitApplied, checkCommitConfirmed } from "../ready-rule/check-applied.ts";
 
 /** Why a scope is not deployed yet. */
-export interface Findings {
+export interface ScopeFindings {
   /** Ordered by importance, at most `limits.reasonsMax`; empty if the whole rule holds. */
   readonly reasons: readonly Reason[];
   /** The broken clauses of rules A and B (ready-rule.ts), in this order. */
-  readonly ofRollout: readonly Reason[];
+  readonly rolloutReasons: readonly Reason[];
   /** Since when the whole rule holds; Infinity if it does not. */
   readonly settlingSinceMs: number;
-  /** Since when the commit is applied and confirmed. Valid only if `ofRollout` has no reason against that. */
+  /** Since when the commit is applied and confirmed. Valid only if `rolloutReasons` has no reason against that. */
   readonly confirmedMs: number;
   /** Since when rule B holds for the bundles that the commit changed. */
   readonly ownBundlesOkMs: number;
 }
 
 /** Checks all of `ReadyRule`, that there is at least one cluster, and that each Bundle has all of its BundleDeployments. */
-export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
+export function findReasons(scope: Scope, tally: ClusterTally, now: number): ScopeFindings {
   const { view, memory } = scope;
-  const applied = memory.appliedMs === Infinity ? whyNotApplied(memory, view, now) : [];
-  const confirmed = memory.writtenMs === Infinity ? [] : whyNotConfirmed(memory, view, now);
-  const ofRollout = [...applied, ...confirmed].map((it) => ofGitRepo(scope, it));
-  const bundles = bundlesOf(scope);
-  ofRollout.push(...bundles.reasons);
-  if (view.bundles.size === 0) ofRollout.push(reasonOf(whereBundlesAre(scope, now), memory.startedMs));
-  else if (tally.counts.total === 0 && tally.missing === undefined) ofRollout.push(reasonOf("NoTargets", memory.startedMs));
+  const applied = memory.appliedMs === Infinity ? checkCommitApplied(memory, view, now) : [];
+  const confirmed = memory.writtenMs === Infinity ? [] : checkCommitConfirmed(memory, view, now);
+  const rolloutReasons = [...applied, ...confirmed].map((it) => toGitRepoReason(scope, it));
+  const bundles = checkBundles(scope);
+  rolloutReasons.push(...bundles.reasons);
+  if (view.bundles.size === 0) rolloutReasons.push(newReason(explainMissingBundles(scope, now), memory.startedMs));
+  else if (tally.counts.total === 0 && tally.missing === undefined) rolloutReasons.push(newReason("NoTargets", memory.startedMs));
   // An app that stays broken must not hide what the commit itself waits for.
-  const reasons = [[...ofRollout, ...reasonsOf(tally.waiting)], reasonsOf(tally.standing)].flatMap((some) =>
+  const reasons = [[...rolloutReasons, ...collectReasons(tally.waiting)], collectReasons(tally.preexisting)].flatMap((some) =>
     some.toSorted((one, other) => reasonCodes[one.code].rank - reasonCodes[other.code].rank),
   );
   // A commit that is cloned by its SHA needs no poll, so a poll does not restart the settle time.
@@ -42,7 +42,7 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
   const settlingSinceMs = Math.max(confirmedMs, bundles.okMs, tally.okMs);
   return {
     reasons: reasons.slice(0, limits.reasonsMax),
-    ofRollout,
+    rolloutReasons,
     settlingSinceMs,
     confirmedMs,
     ownBundlesOkMs: bundles.ownOkMs,
@@ -50,29 +50,29 @@ export function findReasons(scope: Scope, tally: Tally, now: number): Findings {
 }
 
 /** The names of the bundles that show an error of rendering or targeting. */
-export function bundlesWithError({ ofRollout }: Findings): ReadonlySet<string> {
-  return new Set(ofRollout.filter((it) => it.code === "BundleError").map((it) => it.bundle));
+export function listBundlesWithError({ rolloutReasons }: ScopeFindings): ReadonlySet<string> {
+  return new Set(rolloutReasons.filter((it) => it.code === "BundleError").map((it) => it.bundle));
 }
 
 /**
  * Why no Bundle of the GitRepo is seen. If a GitRepo moves to another shard, its Bundles stay in the old shard until the next
  * Job.
  */
-function whereBundlesAre({ view, memory }: Scope, now: number): ReasonCode {
+function explainMissingBundles({ view, memory }: Scope, now: number): ReasonCode {
   const isJobDue = memory.job.outcome === "unfinished" || now < memory.startedMs + limits.watchLagMs;
   return view.gitRepo.hasDeployments && !isJobDue ? "BundlesElsewhere" : "NoBundles";
 }
 
 /** A reason that is about no bundle and no cluster. */
-export function reasonOf(code: ReasonCode, sinceMs: number): Reason {
+export function newReason(code: ReasonCode, sinceMs: number): Reason {
   return { code, bundle: "", cluster: "", message: "", sinceMs };
 }
 
-function ofGitRepo({ memory }: Scope, { code, message }: Broken): Reason {
+function toGitRepoReason({ memory }: Scope, { code, message }: Violation): Reason {
   return { code, bundle: "", cluster: "", message, sinceMs: memory.waits.get(code) ?? memory.firstAppliedMs };
 }
 
-function bundlesOf({ view, memory }: Scope): { reasons: Reason[]; okMs: number; ownOkMs: number } {
+function checkBundles({ view, memory }: Scope): { reasons: Reason[]; okMs: number; ownOkMs: number } {
   const found = { reasons: [] as Reason[], okMs: -Infinity, ownOkMs: -Infinity };
   for (const { uid, name: bundle } of view.bundles.values()) {
     const assignment = memory.bundles.get(uid);
@@ -80,9 +80,9 @@ function bundlesOf({ view, memory }: Scope): { reasons: Reason[]; okMs: number; 
     const { health, labelledMs, changedBy } = assignment;
     found.okMs = Math.max(found.okMs, health.okMs, labelledMs);
     if (changedBy === memory.key?.commit) found.ownOkMs = Math.max(found.ownOkMs, health.okMs);
-    if (labelledMs === Infinity) found.reasons.push({ ...reasonOf("BundleCommit", memory.startedMs), bundle });
+    if (labelledMs === Infinity) found.reasons.push({ ...newReason("BundleCommit", memory.startedMs), bundle });
     else if (health.code !== null)
-      found.reasons.push({ ...reasonOf(health.code, health.codeMs), bundle, message: health.message });
+      found.reasons.push({ ...newReason(health.code, health.codeMs), bundle, message: health.message });
   }
   return found;
 }

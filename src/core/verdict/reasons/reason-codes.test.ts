@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type ReasonCode, isConfirmation, reasonCodes } from "./reason-codes.ts";
-import { overdueSentence } from "./reason-sentence.ts";
+import { formatOverdueSentence } from "./reason-sentence.ts";
 
 const codes = Object.keys(reasonCodes) as ReasonCode[];
 
@@ -19,5 +19,5 @@ test.each<[ReasonCode, string]>([
   ["BundleCommit", "the bundle is still on a different commit (bundle web): why"],
   ["OutOfSync", "the rolloutStrategy is holding back the change (bundle web): why"],
 ])("after its deadline, %s says: %s", (code, expected) => {
-  expect(overdueSentence({ code, bundle: "web", cluster: "", message: "why", sinceMs: 0 })).toBe(expected);
+  expect(formatOverdueSentence({ code, bundle: "web", cluster: "", message: "why", sinceMs: 0 })).toBe(expected);
 });

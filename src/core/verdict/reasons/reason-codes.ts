@@ -1,5 +1,5 @@
 /** Whose work ends a wait. */
-type Work =
+type WaitOwner =
   | "person" // Someone has to push a commit, or change the GitRepo or the clusters.
   | "fleet" // Fleet's controllers, or the Job that they start.
   | "otherClusters" // The rolloutStrategy goes on when other clusters make room.
@@ -10,14 +10,14 @@ type Work =
   | "time"; // Nothing is left but to stay healthy.
 
 /** When a wait becomes a failure. */
-type Deadline =
+type DeadlineKind =
   | "none" // Never. It is only reported.
   | "suspended" // Never, and the cluster's deadline begins anew after it.
   | "grace" // When the grace for errors is over.
-  | "cluster" // After `notReadyDeadline`, counted for each cluster (verdict-of.ts).
+  | "cluster" // After `notReadyDeadline`, counted for each cluster (compute-verdict.ts).
   | "rollout"; // After `notReadyDeadline`, counted from the rollout's last progress (find-failure.ts).
 
-interface Traits {
+interface ReasonTraits {
   /** The sentence after the deadline, if it differs from the usual sentence. */
   readonly overdue?: string;
   /** "shown": the code starts `Health.errorMs`. "kept": a retry passes through this code, so an earlier error still counts. */
@@ -29,7 +29,13 @@ interface Traits {
 }
 
 /** `part`: the part of the rule that is broken (ready-rule.ts). */
-type Row = readonly [part: "A" | "B" | "C" | "hold", work: Work, deadline: Deadline, sentence: string, traits?: Traits];
+type Row = readonly [
+  part: "A" | "B" | "C" | "hold",
+  work: WaitOwner,
+  deadline: DeadlineKind,
+  sentence: string,
+  traits?: ReasonTraits,
+];
 
 /** The rows are ranked by importance to a reader: errors, waits that a person chose, work in progress, confirmations. */
 const rows = {
@@ -61,7 +67,7 @@ const rows = {
   BundlesElsewhere: ["B", "person", "none", "the GitRepo's bundles remain in another shard until the next commit or forced sync"],
   AwaitingVersion: ["B", "fleet", "none", "Fleet's next poll must choose a version of the chart"],
   NoTargets: ["C", "person", "none", "no cluster matches the GitRepo"],
-  // A dependency that does not exist does have a deadline (verdict-of.ts).
+  // A dependency that does not exist does have a deadline (compute-verdict.ts).
   DependencyWait: ["C", "settings", "suspended", "waiting for a bundle that it depends on"],
   Paused: ["C", "settings", "suspended", "paused: the cluster keeps its current content"],
   OffSchedule: ["C", "settings", "suspended", "outside the cluster's schedule"],
@@ -115,14 +121,14 @@ const rows = {
 /** Why a rollout is not ready. Users see these codes, so they stay as they are. */
 export type ReasonCode = keyof typeof rows;
 
-function meaningOf([part, work, deadline, sentence, traits]: Row, rank: number) {
+function toReasonInfo([part, work, deadline, sentence, traits]: Row, rank: number) {
   return { rank, part, work, deadline, sentence, overdue: sentence, ...traits };
 }
 
 /** All that depends on a reason's code alone. A smaller `rank` is more important. */
 export const reasonCodes = Object.fromEntries(
-  Object.entries(rows).map(([code, row], rank) => [code, meaningOf(row, rank)]),
-) as Readonly<Record<ReasonCode, ReturnType<typeof meaningOf>>>;
+  Object.entries(rows).map(([code, row], rank) => [code, toReasonInfo(row, rank)]),
+) as Readonly<Record<ReasonCode, ReturnType<typeof toReasonInfo>>>;
 
 /** True for the reasons that remain when every cluster has the commit, and the success only needs to be confirmed. */
 export function isConfirmation({ code }: { readonly code: ReasonCode }): boolean {

@@ -1,10 +1,10 @@
-import { type Terms, gitTerms } from "../../fleet/helm-op.ts";
-import { storeCause } from "../../released/cause.ts";
+import { type SourceTerms, gitTerms } from "../../fleet/helm-op.ts";
+import { serializeCause } from "../../released/cause.ts";
 import type { Reason } from "../rollout.ts";
 import { type ReasonCode, reasonCodes } from "./reason-codes.ts";
 
 /** The sentences that differ for a HelmOp, before and after the deadline. It has no Job and no branch. */
-const ofHelmOp: Readonly<Partial<Record<ReasonCode, string>>> = {
+const helmOpSentences: Readonly<Partial<Record<ReasonCode, string>>> = {
   NoCommit: "Fleet has not seen a version yet",
   NotAccepted: "Fleet rejected the HelmOp",
   GenerationNotObserved: "Fleet has not processed the HelmOp's latest change",
@@ -18,21 +18,21 @@ const ofHelmOp: Readonly<Partial<Record<ReasonCode, string>>> = {
   ClusterCommit: "the cluster's BundleDeployment is still on a different version",
 };
 
-function wordsFor(code: ReasonCode, { source }: Terms): { readonly sentence: string; readonly overdue: string } {
-  const own = source === "HelmOp" ? ofHelmOp[code] : undefined;
+function getSentences(code: ReasonCode, { source }: SourceTerms): { readonly sentence: string; readonly overdue: string } {
+  const own = source === "HelmOp" ? helmOpSentences[code] : undefined;
   return own === undefined ? reasonCodes[code] : { sentence: own, overdue: own };
 }
 
 /** `shop-web on c7: the agent has not applied the new content`: one line without Fleet's own message. */
-export function reasonSentence({ code, bundle, cluster }: Reason, terms = gitTerms): string {
+export function formatReasonSentence({ code, bundle, cluster }: Reason, terms = gitTerms): string {
   const about = [bundle, cluster].filter((it) => it !== "").join(" on ");
-  return `${about === "" ? "" : `${about}: `}${wordsFor(code, terms).sentence}`;
+  return `${about === "" ? "" : `${about}: `}${getSentences(code, terms).sentence}`;
 }
 
 /**
  * `Fleet has not given the change to the cluster (bundle shop-web, cluster c7)`. Names no duration, so that the text of a failure
  * stays the same and is reported once.
  */
-export function overdueSentence({ code, bundle, cluster, message }: Reason, terms = gitTerms): string {
-  return storeCause({ overdue: wordsFor(code, terms).overdue, bundle, cluster, text: message });
+export function formatOverdueSentence({ code, bundle, cluster, message }: Reason, terms = gitTerms): string {
+  return serializeCause({ overdue: getSentences(code, terms).overdue, bundle, cluster, text: message });
 }

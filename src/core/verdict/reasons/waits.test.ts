@@ -1,32 +1,32 @@
 import { expect, test } from "vitest";
 import type { BundleRecord } from "../../fleet/record.ts";
-import type { JudgedDeployment, Wait } from "../clusters/judged.ts";
+import type { EvaluatedDeployment, ClusterWait } from "../clusters/evaluate-deployment.ts";
 import { newMemory } from "../tracking/memory.ts";
 import type { ReasonCode } from "./reason-codes.ts";
 import type { Scope } from "../scope.ts";
-import { type Verdict, updating } from "../clusters/verdict-of.ts";
-import { blockersOf, withWaits } from "./waits.ts";
+import { type Verdict, updatingVerdict } from "../clusters/compute-verdict.ts";
+import { findRolloutBlockers, addWaits } from "./waits.ts";
 
-function on(cluster: string, code: ReasonCode, verdict: Partial<Verdict> = {}, bundle = "web"): JudgedDeployment {
+function on(cluster: string, code: ReasonCode, verdict: Partial<Verdict> = {}, bundle = "web"): EvaluatedDeployment {
   const deployment = { uid: cluster, bundleName: bundle, clusterNamespace: "n", clusterName: cluster };
   const reason = { code, bundle, cluster, message: "", sinceMs: 0 };
   return {
     cluster,
     deployment,
     reason,
-    verdict: { ...updating, ...verdict },
+    verdict: { ...updatingVerdict, ...verdict },
     changedBy: "a",
     waitsFor: null,
-  } as JudgedDeployment;
+  } as EvaluatedDeployment;
 }
 
 const failed = (cluster: string, bundle = "web") => on(cluster, "ErrApplied", { status: "failed" }, bundle);
-const paused = on("c1", "Paused", { status: "paused", isExcused: true });
-const wait = (on: Wait["on"], message: string) => ({ on, message });
+const paused = on("c1", "Paused", { status: "paused", isDeadlineExempt: true });
+const wait = (on: ClusterWait["on"], message: string) => ({ on, message });
 const behind = "held back behind partition canary";
 
 /** The cluster c0 is in the target prod. Fleet has stopped at the partition canary, before the cluster c9. */
-test.each<[string, ReasonCode, prod: JudgedDeployment[], dev: JudgedDeployment[], Wait | null]>([
+test.each<[string, ReasonCode, prod: EvaluatedDeployment[], dev: EvaluatedDeployment[], ClusterWait | null]>([
   ["it is not held back", "WaitApplied", [failed("c1")], [], null],
   ["nothing is known", "OutOfSync", [], [], wait("fleet", "")],
   ["only the partition is known", "ContentNotCurrent", [], [], wait("fleet", behind)],
@@ -40,7 +40,7 @@ test.each<[string, ReasonCode, prod: JudgedDeployment[], dev: JudgedDeployment[]
   const memory = { ...newMemory(), key: { gitRepoUid: "u", commit: "a", generation: 1, forceSyncGeneration: 0 } };
   const heldBack = { partition: "canary", clusters: ["n/c9"], current: [], missing: [], isComplete: true };
   memory.bundlesByName.set("web", { heldBack } as unknown as BundleRecord);
-  const shareOf = (target: string, judged: JudgedDeployment[]) => ({ scope: { memory, target } as Scope, judged });
+  const shareOf = (target: string, evaluated: EvaluatedDeployment[]) => ({ scope: { memory, target } as Scope, evaluated });
   const own = shareOf("prod", [on("c0", code), ...prod]);
-  expect(withWaits(own, blockersOf([own, shareOf("dev", dev)]))[0]?.waitsFor).toEqual(expected);
+  expect(addWaits(own, findRolloutBlockers([own, shareOf("dev", dev)]))[0]?.waitsFor).toEqual(expected);
 });

@@ -1,21 +1,21 @@
-import { clusterKeyOf } from "../../fleet/record-key.ts";
-import type { Judged, JudgedDeployment, Wait } from "../clusters/judged.ts";
+import { getClusterKey } from "../../fleet/record-key.ts";
+import type { ClusterEvaluation, EvaluatedDeployment, ClusterWait } from "../clusters/evaluate-deployment.ts";
 import { reasonCodes } from "./reason-codes.ts";
 import type { Reason } from "../rollout.ts";
 import type { Scope } from "../scope.ts";
 
 /** The BundleDeployments of one scope. */
-export interface Share {
+export interface ScopeDeployments {
   readonly scope: Scope;
-  readonly judged: readonly JudgedDeployment[];
+  readonly evaluated: readonly EvaluatedDeployment[];
 }
 
 /** What can keep Fleet's rollout from going on. Fleet knows nothing of targets, so this covers all scopes. */
-export interface Blockers {
+export interface RolloutBlockers {
   /** By the name of a bundle: one place where it failed. */
   readonly failures: ReadonlyMap<string, Blocker>;
   /** True if some cluster may take any time. */
-  readonly isExcused: boolean;
+  readonly isDeadlineExempt: boolean;
 }
 
 interface Blocker {
@@ -25,71 +25,77 @@ interface Blocker {
   readonly isBehindStop: boolean;
 }
 
-export function blockersOf(shares: readonly Share[]): Blockers {
+export function findRolloutBlockers(scopes: readonly ScopeDeployments[]): RolloutBlockers {
   const failures = new Map<string, Blocker>();
-  let isExcused = false;
-  for (const { scope, judged } of shares) {
-    for (const { deployment, cluster, verdict, reason } of judged) {
+  let isDeadlineExempt = false;
+  for (const { scope, evaluated } of scopes) {
+    for (const { deployment, cluster, verdict, reason } of evaluated) {
       // The agent of a held-back cluster may not have answered earlier work yet, and so can keep other clusters waiting.
-      isExcused ||= verdict.isExcused || (isHeldBack(reason) && scope.memory.unanswered.has(deployment.uid));
+      isDeadlineExempt ||= verdict.isDeadlineExempt || (isHeldBack(reason) && scope.memory.awaitingAgent.has(deployment.uid));
       if (verdict.status !== "failed") continue;
       const { bundleName } = deployment;
       const { clusters = [], current = [] } = scope.memory.bundlesByName.get(bundleName)?.heldBack ?? {};
-      const isBehindStop = [clusters, current].some((it) => it.includes(clusterKeyOf(deployment)));
+      const isBehindStop = [clusters, current].some((it) => it.includes(getClusterKey(deployment)));
       if (!isBehindStop || !failures.has(bundleName)) failures.set(bundleName, { target: scope.target, cluster, isBehindStop });
     }
   }
-  return { failures, isExcused };
+  return { failures, isDeadlineExempt };
 }
 
 /** Says for each held-back cluster what it waits for. */
-export function withWaits({ scope, judged }: Share, { failures, isExcused }: Blockers): readonly JudgedDeployment[] {
+export function addWaits(
+  { scope, evaluated }: ScopeDeployments,
+  { failures, isDeadlineExempt }: RolloutBlockers,
+): readonly EvaluatedDeployment[] {
   const { memory, target } = scope;
   // While some of the scope's clusters work on a bundle, the held-back clusters wait for that work, so the text names no failure.
   const working = new Set<string>();
-  for (const { verdict, changedBy, reason, deployment } of judged)
+  for (const { verdict, changedBy, reason, deployment } of evaluated)
     if (verdict.status === "updating" && changedBy === memory.key?.commit && !isHeldBack(reason))
       working.add(deployment.bundleName);
-  const messageOf = ({ code, bundle, message }: Reason): string => {
+  const describeWait = ({ code, bundle, message }: Reason): string => {
     // Fleet has staged the change on a cluster that is out of sync, so no partition is in its way.
     const isStaged = code === "OutOfSync";
     const failed = failures.get(bundle);
-    if (failed !== undefined && !working.has(bundle) && (isStaged || !failed.isBehindStop)) return failureText(failed, target);
+    if (failed !== undefined && !working.has(bundle) && (isStaged || !failed.isBehindStop))
+      return formatFailureWait(failed, target);
     const partition = memory.bundlesByName.get(bundle)?.heldBack?.partition;
-    return partition === undefined || isStaged ? message : partitionText(partition);
+    return partition === undefined || isStaged ? message : formatPartitionWait(partition);
   };
-  const otherwise = isExcused ? "excused" : "fleet";
-  return judged.map((it) => {
+  const otherwise = isDeadlineExempt ? "excused" : "fleet";
+  return evaluated.map((it) => {
     if (!isHeldBack(it.reason)) return it;
-    return { ...it, waitsFor: { on: failures.has(it.reason.bundle) ? "failure" : otherwise, message: messageOf(it.reason) } };
+    return { ...it, waitsFor: { on: failures.has(it.reason.bundle) ? "failure" : otherwise, message: describeWait(it.reason) } };
   });
 }
 
 /** The wait of clusters that lack a BundleDeployment of `bundles`. `partition`: where Fleet stopped before it reached them. */
-export function waitOfMissing(
+export function getMissingClusterWait(
   { bundles, partition, target }: { bundles: readonly string[]; partition: string | undefined; target: string },
-  { failures, isExcused }: Blockers,
-): Wait {
+  { failures, isDeadlineExempt }: RolloutBlockers,
+): ClusterWait {
   const [failed] = bundles.flatMap((it) => failures.get(it) ?? []);
-  if (failed !== undefined) return { on: "failure", message: failureText(failed, target) };
-  const mayLast = failures.size > 0 || (isExcused && partition !== undefined);
-  return { on: mayLast ? "excused" : "fleet", message: partition === undefined ? "" : partitionText(partition) };
+  if (failed !== undefined) return { on: "failure", message: formatFailureWait(failed, target) };
+  const mayLast = failures.size > 0 || (isDeadlineExempt && partition !== undefined);
+  return { on: mayLast ? "excused" : "fleet", message: partition === undefined ? "" : formatPartitionWait(partition) };
 }
 
 /** Collects the reasons. For a held-back or missing cluster, the message says what the cluster waits for. */
-export function reasonsOf(judged: readonly Judged[]): readonly Reason[] {
-  return judged.flatMap(({ reason, waitsFor }) => (reason === null ? [] : { ...reason, message: (waitsFor ?? reason).message }));
+export function collectReasons(evaluated: readonly ClusterEvaluation[]): readonly Reason[] {
+  return evaluated.flatMap(({ reason, waitsFor }) =>
+    reason === null ? [] : { ...reason, message: (waitsFor ?? reason).message },
+  );
 }
 
 function isHeldBack(reason: Reason | null): reason is Reason {
   return reason !== null && reasonCodes[reason.code].work === "otherClusters";
 }
 
-function partitionText(partition: string): string {
+function formatPartitionWait(partition: string): string {
   return partition === "" ? "in no partition of the rolloutStrategy" : `held back behind partition ${partition}`;
 }
 
-function failureText(failed: Blocker, ownTarget: string): string {
-  const isOfAnother = failed.target !== ownTarget && failed.target !== "";
-  return `held back because ${isOfAnother ? failed.target : failed.cluster} failed`;
+function formatFailureWait(failed: Blocker, ownTarget: string): string {
+  const isOtherTarget = failed.target !== ownTarget && failed.target !== "";
+  return `held back because ${isOtherTarget ? failed.target : failed.cluster} failed`;
 }

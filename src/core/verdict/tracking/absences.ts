@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { deflated, inflated } from "../../fleet/deflated.ts";
-import type { DeploymentPlace } from "../../fleet/record.ts";
-import type { DeletedBundle } from "../../fleet/stand-ins.ts";
+import { deflateJson, inflateJson } from "../../fleet/deflate-json.ts";
+import type { DeploymentLocation } from "../../fleet/record.ts";
+import type { DeletedBundle } from "../../fleet/tombstones.ts";
 import { storedVersion } from "../../fleet/stored-version.ts";
 
 /**
@@ -11,22 +11,22 @@ import { storedVersion } from "../../fleet/stored-version.ts";
 export interface Absences {
   /** `attempt` names the attempt in which the Bundle was deleted. The Job of a later one decides whether it is still wanted. */
   readonly deleted: readonly (DeletedBundle & { readonly attempt: string })[];
-  readonly untargeted: readonly Untargeted[];
+  readonly untargeted: readonly UntargetedBundle[];
 }
 
 /** A bundle that Fleet has taken off a cluster, although the Bundle has not changed. */
-export interface Untargeted extends DeploymentPlace {
+export interface UntargetedBundle extends DeploymentLocation {
   /** When the first of the losses was seen that are reported together with this one. */
   readonly sinceMs: number;
   /** Fleet's commit at that time. */
   readonly commit: string;
   /** Set if the cluster's labels or groups have changed: the stage that it gave before, and the names of its targets. */
-  readonly former?: { readonly stage: FormerStage; readonly targets: readonly string[] } | undefined;
+  readonly former?: { readonly stage: PreviousStage; readonly targets: readonly string[] } | undefined;
   /** Set once it is known that the cluster still exists, and has not got the same app from another bundle. Needs `former`. */
   readonly isConfirmed?: true | undefined;
 }
 
-interface FormerStage {
+interface PreviousStage {
   readonly name: string;
   readonly isProduction?: boolean | undefined;
 }
@@ -62,7 +62,7 @@ const deployment = z.object({
 });
 
 /** Parsing also drops the fields that are not stored. The uids of BundleDeployments are among them, as they do not compress. */
-const stored = z.object({
+const storedSchema = z.object({
   deleted: z.array(z.object({ attempt: text, deletionMs: z.number(), bundle, deployments: z.array(deployment) })),
   untargeted: z.array(
     z.object({
@@ -82,20 +82,20 @@ const stored = z.object({
 const storedLengthMax = 49_152;
 
 /** A cache, because each verdict serializes the memory. */
-const packed = new WeakMap<Absences, string | undefined>();
+const serializedCache = new WeakMap<Absences, string | undefined>();
 
 /** undefined if there is nothing to store. */
-export function storeAbsences(absences: Absences): string | undefined {
+export function serializeAbsences(absences: Absences): string | undefined {
   if (absences.deleted.length + absences.untargeted.length === 0) return undefined;
-  if (!packed.has(absences)) {
-    const packedText = deflated(stored.parse(absences));
-    packed.set(absences, packedText.length <= storedLengthMax ? packedText : undefined);
+  if (!serializedCache.has(absences)) {
+    const serialized = deflateJson(storedSchema.parse(absences));
+    serializedCache.set(absences, serialized.length <= storedLengthMax ? serialized : undefined);
   }
-  return packed.get(absences);
+  return serializedCache.get(absences);
 }
 
-export function restoreAbsences(packedText: string | undefined): Absences {
-  const value = packedText === undefined ? undefined : stored.safeParse(inflated(packedText)).data;
+export function restoreAbsences(serialized: string | undefined): Absences {
+  const value = serialized === undefined ? undefined : storedSchema.safeParse(inflateJson(serialized)).data;
   if (value === undefined) return noAbsences;
   const deleted = value.deleted.map((it) => ({
     ...it,

@@ -1,9 +1,17 @@
 import type { BundleDeploymentRecord } from "../../fleet/record.ts";
-import { clusterKeyOf } from "../../fleet/record-key.ts";
-import type { HeldBack } from "../../fleet/held-back.ts";
+import { getClusterKey } from "../../fleet/record-key.ts";
+import type { HeldBackClusters } from "../../fleet/held-back.ts";
 import { limits } from "../../limits.ts";
-import { type EarlierTrouble, type Symptom, afterSymptom, beforeNewWork } from "./earlier-trouble.ts";
-import { type Finding, type Health, type StoredHealth, awaitFirstOk, establish, follow, newHealth } from "./health.ts";
+import { type EarlierProblem, type Symptom, updateEarlierProblem, captureEarlierProblem } from "./earlier-problem.ts";
+import {
+  type HealthObservation,
+  type ObjectHealth,
+  type StoredHealth,
+  resetFirstOk,
+  markEstablished,
+  updateHealth,
+  newHealth,
+} from "./health.ts";
 import { reasonCodes } from "../reasons/reason-codes.ts";
 
 /**
@@ -13,15 +21,15 @@ import { reasonCodes } from "../reasons/reason-codes.ts";
  *
  * A Bundle as a whole has an assignment too, with its generation in place of both ids.
  */
-export type Assignment = Readonly<Fields>;
+export type Assignment = Readonly<MutableAssignment>;
 
-interface Fields {
+interface MutableAssignment {
   /** What the cluster should run: the staged id, which covers content and options. null until the object is first seen. */
-  wantedId: string | null;
+  desiredId: string | null;
   /** What Fleet has told the agent to run. */
   givenId: string | null;
   /** Whether the cluster runs the wanted id well and, if not, why and since when. */
-  readonly health: Health;
+  readonly health: ObjectHealth;
   /** The commit that last changed the wanted id; "" if that change ran before the rollout began. */
   changedBy: string;
   /** True once the wanted id has run well for more than a moment. The next rollout then closes the change. */
@@ -35,7 +43,7 @@ interface Fields {
   /** The last problem that was reported about the given id; null once that id has run well for more than a moment. */
   symptom: Symptom | null;
   /** The trouble from before the given id, kept until that id has run well. */
-  earlier: EarlierTrouble | null;
+  earlier: EarlierProblem | null;
   /** Since when the object has the rollout's commit as its label; Infinity if it has not. Until then the wanted id is old. */
   labelledMs: number;
   /**
@@ -53,26 +61,29 @@ interface Fields {
   key: string;
   /** Identifies the object and its last report of an error in storage; "" if it had none. Unlike `key`, it survives new ids. */
   errorKey: string;
-  /** A cache of the trouble's stored form, so that only changed objects are serialized again. `observe` clears it. */
-  troubleRow: TroubleRow | undefined;
+  /** A cache of the trouble's stored form, so that only changed objects are serialized again. `observeAssignment` clears it. */
+  problemRow: ProblemRow | undefined;
 }
 
 /** Troubles with the same `group` share a row in storage. */
-export interface TroubleRow {
+export interface ProblemRow {
   readonly group: string;
   readonly numbers: readonly number[];
 }
 
 /** What an earlier process knew about an object. */
-export interface Recalled extends Pick<Assignment, "changedBy" | "staged" | "hasRun" | "givenBy" | "givenOrder" | "earlier"> {
-  readonly trouble: StoredHealth | undefined;
+export interface RestoredAssignment extends Pick<
+  Assignment,
+  "changedBy" | "staged" | "hasRun" | "givenBy" | "givenOrder" | "earlier"
+> {
+  readonly problem: StoredHealth | undefined;
 }
 
-type Ids = Pick<Assignment, "wantedId" | "givenId" | "key">;
+type Ids = Pick<Assignment, "desiredId" | "givenId" | "key">;
 
 export function newAssignment(): Assignment {
   return {
-    wantedId: null,
+    desiredId: null,
     givenId: null,
     health: newHealth(),
     changedBy: "",
@@ -89,14 +100,17 @@ export function newAssignment(): Assignment {
     reportedMs: 0,
     key: "",
     errorKey: "",
-    troubleRow: undefined,
+    problemRow: undefined,
   };
 }
 
 /** Sets an object's ids in a process's first pass. The ids were there before, so they are neither new work nor progress. */
-export function recall(assignment: Fields, known: Ids & Partial<Omit<Recalled, "trouble">>): void {
-  Object.assign(assignment, known);
-  if (assignment.hasRun) establish(assignment.health);
+export function restoreAssignment(
+  assignment: MutableAssignment,
+  restored: Ids & Partial<Omit<RestoredAssignment, "problem">>,
+): void {
+  Object.assign(assignment, restored);
+  if (assignment.hasRun) markEstablished(assignment.health);
 }
 
 /**
@@ -105,30 +119,30 @@ export function recall(assignment: Fields, known: Ids & Partial<Omit<Recalled, "
  *
  * Returns true if the new ids are progress. Only the first new work of a rollout counts, so that progress cannot repeat for ever.
  */
-export function reassign(
-  assignment: Fields,
+export function updateAssignmentIds(
+  assignment: MutableAssignment,
   ids: Ids,
   { changedBy, isCurrent, now }: { changedBy: string; isCurrent: boolean; now: number },
 ): boolean {
   const isNewWork = assignment.givenId !== ids.givenId;
   if (isNewWork) {
-    assignment.earlier = beforeNewWork(assignment, causeOf(assignment), now);
+    assignment.earlier = captureEarlierProblem(assignment, getGivenByCommit(assignment), now);
     assignment.symptom = null;
   }
   const stagedBy = assignment.changedBy;
-  if (assignment.wantedId !== ids.wantedId) {
-    const isTakenBack = assignment.givenId === ids.wantedId;
-    assignment.changedBy = isTakenBack ? "" : changedBy;
+  if (assignment.desiredId !== ids.desiredId) {
+    const isReverted = assignment.givenId === ids.desiredId;
+    assignment.changedBy = isReverted ? "" : changedBy;
     assignment.hasRun = false;
-    if (isCurrent && !isTakenBack) assignment.staged = assignment.labelledMs === Infinity ? "withLabel" : "later";
+    if (isCurrent && !isReverted) assignment.staged = assignment.labelledMs === Infinity ? "withLabel" : "later";
   }
   if (isNewWork) {
-    assignment.givenBy = ids.givenId === ids.wantedId ? assignment.changedBy : stagedBy;
+    assignment.givenBy = ids.givenId === ids.desiredId ? assignment.changedBy : stagedBy;
     assignment.givenOrder = now;
   }
   const isProgress = isNewWork && !assignment.hasMoved;
   if (isProgress) {
-    awaitFirstOk(assignment.health);
+    resetFirstOk(assignment.health);
     assignment.hasMoved = assignment.givenId !== null;
   }
   Object.assign(assignment, ids);
@@ -136,13 +150,16 @@ export function reassign(
 }
 
 /** The commit that brought the given id. For an object that was there in the first pass, only `changedBy` names a commit. */
-function causeOf({ givenBy, changedBy, wantedId, givenId }: Assignment): string {
-  return givenBy || (wantedId === givenId ? changedBy : "");
+function getGivenByCommit({ givenBy, changedBy, desiredId, givenId }: Assignment): string {
+  return givenBy || (desiredId === givenId ? changedBy : "");
 }
 
-/** Notes whether the wanted id has run well. Call this before the other transitions, because they can reset `health.soundMs`. */
-export function noteRun(assignment: Fields, now: number): void {
-  if (now - assignment.health.soundMs < limits.steadyMinMs) return;
+/**
+ * Notes whether the wanted id has run well. Call this before the other transitions, because they can reset
+ * `health.okOrModifiedMs`.
+ */
+export function recordHealthyRun(assignment: MutableAssignment, now: number): void {
+  if (now - assignment.health.okOrModifiedMs < limits.steadyMinMs) return;
   assignment.hasRun = true;
   assignment.hasEverRun = true;
   if (assignment.health.code === "Modified") return;
@@ -151,13 +168,13 @@ export function noteRun(assignment: Fields, now: number): void {
 }
 
 /** Notes what the object reports, even if that may still be about its former work. */
-export function noteSymptom(assignment: Fields, symptom: Symptom | null): void {
-  assignment.earlier = afterSymptom(assignment.earlier, symptom);
+export function recordSymptom(assignment: MutableAssignment, symptom: Symptom | null): void {
+  assignment.earlier = updateEarlierProblem(assignment.earlier, symptom);
   assignment.symptom = symptom ?? assignment.symptom;
 }
 
 /** Notes the agent's report, and returns true if it is a new one. `errorKey` stays when the error ends. */
-export function noteReport(assignment: Fields, reportedMs: number, errorKey = assignment.errorKey): boolean {
+export function recordAgentReport(assignment: MutableAssignment, reportedMs: number, errorKey = assignment.errorKey): boolean {
   const isNew = reportedMs !== assignment.reportedMs;
   assignment.reportedMs = reportedMs;
   assignment.errorKey = errorKey;
@@ -168,24 +185,28 @@ export function noteReport(assignment: Fields, reportedMs: number, errorKey = as
  * Records what an object shows now. Returns true for progress: the object just got the commit's label, or is ok for the first
  * time.
  */
-export function observe(assignment: Fields, finding: Finding & { readonly isLabelled: boolean }, now: number): boolean {
+export function observeAssignment(
+  assignment: MutableAssignment,
+  observation: HealthObservation & { readonly isLabelled: boolean },
+  now: number,
+): boolean {
   const { health, labelledMs } = assignment;
-  const { found, isLabelled } = finding;
-  const isProgress = (isLabelled && labelledMs === Infinity) || (found === null && !health.hasBeenOk);
+  const { violation, isLabelled } = observation;
+  const isProgress = (isLabelled && labelledMs === Infinity) || (violation === null && !health.hasBeenOk);
   assignment.labelledMs = isLabelled ? Math.min(labelledMs, now) : Infinity;
-  assignment.hasWorked ||= found !== null && reasonCodes[found.code].isWork === true;
-  assignment.troubleRow = undefined;
-  follow(health, finding, now);
+  assignment.hasWorked ||= violation !== null && reasonCodes[violation.code].isWork === true;
+  assignment.problemRow = undefined;
+  updateHealth(health, observation, now);
   return isProgress;
 }
 
-export function keepTroubleRow(assignment: Fields, row: TroubleRow): TroubleRow {
-  assignment.troubleRow = row;
+export function cacheProblemRow(assignment: MutableAssignment, row: ProblemRow): ProblemRow {
+  assignment.problemRow = row;
   return row;
 }
 
 /** The step from one rollout to the next. `from` and `to` are their commits, which are equal for a further attempt. */
-export interface Succession {
+export interface RolloutTransition {
   readonly from: string;
   readonly to: string;
   /** False if the Job of `from` may have cloned `to`, or did not finish. */
@@ -203,7 +224,10 @@ export interface Succession {
  * A Job clones the branch's head, so an unconfirmed Job of `from` may have brought the changes of `to`. They pass to `to`, and so
  * do ids that no rollout has counted. A change that was confirmed before a further attempt is not that attempt's work.
  */
-export function carryOver(assignment: Fields, { from, to, isConfirmed, isRepeat, isUnseen }: Succession): void {
+export function carryOverAssignment(
+  assignment: MutableAssignment,
+  { from, to, isConfirmed, isRepeat, isUnseen }: RolloutTransition,
+): void {
   const { changedBy, hasRun, health } = assignment;
   // The watch of BundleDeployments can be ahead of the watch of GitRepos.
   const isAhead = changedBy === to && to !== from;
@@ -211,7 +235,7 @@ export function carryOver(assignment: Fields, { from, to, isConfirmed, isRepeat,
   const mayBeNext = changedBy === from ? !isConfirmed && !cameBefore : isUnseen;
   if (mayBeNext && changedBy !== "" && assignment.givenBy === changedBy) assignment.givenBy = to;
   if (mayBeNext) assignment.changedBy = to;
-  else if (changedBy !== to && (hasRun || health.soundMs !== Infinity)) assignment.changedBy = "";
+  else if (changedBy !== to && (hasRun || health.okOrModifiedMs !== Infinity)) assignment.changedBy = "";
   if (mayBeNext && to === from) assignment.staged = "unconfirmed";
   else assignment.staged = isAhead && !hasRun ? "withLabel" : "no";
   assignment.labelledMs = Infinity;
@@ -223,20 +247,27 @@ export function carryOver(assignment: Fields, { from, to, isConfirmed, isRepeat,
  * Replaces an outdated staged id by the given id. Behind the partition at which Fleet stopped, an earlier commit's id can stay
  * staged on a cluster that already has what Fleet wants (fleet-facts §1.4).
  */
-export function withoutOutdatedId(deployment: BundleDeploymentRecord, heldBack: HeldBack | null): BundleDeploymentRecord {
+export function fixOutdatedStagedId(
+  deployment: BundleDeploymentRecord,
+  heldBack: HeldBackClusters | null,
+): BundleDeploymentRecord {
   const { stagedDeploymentId, deploymentId, appliedDeploymentId } = deployment;
   const mayBeOutdated = stagedDeploymentId !== deploymentId && deploymentId === appliedDeploymentId;
-  const isOutdated = mayBeOutdated && heldBack?.current.includes(clusterKeyOf(deployment)) === true;
+  const isOutdated = mayBeOutdated && heldBack?.current.includes(getClusterKey(deployment)) === true;
   return isOutdated ? { ...deployment, stagedDeploymentId: deploymentId } : deployment;
 }
 
 /** "reached": Fleet's rollout has come to the cluster, or has nothing for it. Otherwise the ids say nothing about the commit. */
-export type Reach = "reached" | "heldBack" | "unknown";
+export type RolloutReach = "reached" | "heldBack" | "unknown";
 
 /** A change of the ids overrules the Bundle's status, which can stay outdated for ever (fleet-facts §1.6). */
-export function reachOf({ staged }: Assignment, deployment: BundleDeploymentRecord, heldBack: HeldBack | null): Reach {
+export function getRolloutReach(
+  { staged }: Assignment,
+  deployment: BundleDeploymentRecord,
+  heldBack: HeldBackClusters | null,
+): RolloutReach {
   if (heldBack === null || staged === "later") return "reached";
   // An id that came with the label may be the former commit's, if two updates were seen as one.
-  if (heldBack.clusters.includes(clusterKeyOf(deployment))) return "heldBack";
+  if (heldBack.clusters.includes(getClusterKey(deployment))) return "heldBack";
   return heldBack.isComplete || staged === "withLabel" ? "reached" : "unknown";
 }

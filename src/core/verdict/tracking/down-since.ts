@@ -1,16 +1,16 @@
 import type { Assignment } from "./assignment.ts";
-import { relapseWithinMs, runsSinceMs } from "./health.ts";
+import { getRelapseWindowMs, getRunningSinceMs } from "./health.ts";
 
 /**
  * Since when a bundle is down on a cluster; Infinity if it runs, or only waits. New work does not begin that time anew. Neither
  * does a round of a crash loop: all its rounds count as if they had no gap.
  */
-export function downSinceMs({ health, symptom, earlier }: Assignment, now: number): number {
+export function getDownSinceMs({ health, symptom, earlier }: Assignment, now: number): number {
   const { hasRelapsed, unhealthyMs, brokenMs, codeMs } = health;
   if (health.isReduced) return Infinity;
-  const runsMs = runsSinceMs(health);
+  const runsMs = getRunningSinceMs(health);
   if (runsMs !== Infinity) {
-    const isBetweenRounds = hasRelapsed && now - runsMs < relapseWithinMs(health);
+    const isBetweenRounds = hasRelapsed && now - runsMs < getRelapseWindowMs(health);
     return isBetweenRounds ? runsMs - unhealthyMs : Infinity;
   }
   if (earlier !== null) return earlier.sinceMs;

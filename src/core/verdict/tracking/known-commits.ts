@@ -1,7 +1,7 @@
-/** A branch's head as its host reported it. `askedMs`: when the request was sent, to order the answer among other facts. */
+/** A branch's head as its host reported it. `requestedMs`: when the request was sent, to order the answer among other facts. */
 export interface BranchHead {
   readonly sha: string;
-  readonly askedMs: number;
+  readonly requestedMs: number;
 }
 
 /** The commit that a GitRepo showed, and the repository that it belongs to. */

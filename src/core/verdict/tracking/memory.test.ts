@@ -1,13 +1,21 @@
 import { expect, test } from "vitest";
-import { Alarm } from "../alarm.ts";
-import { newAssignment, observe } from "./assignment.ts";
-import { broken } from "../ready-rule/clause.ts";
-import { type RolloutMemory, beginAttempt, confirm, newMemory, noteApplied, noteCounted, noteWritten } from "./memory.ts";
-import { recallAssignments, storeAssignments } from "./stored-assignments.ts";
+import { WakeTimer } from "../wake-timer.ts";
+import { newAssignment, observeAssignment } from "./assignment.ts";
+import { newViolation } from "../ready-rule/clause.ts";
+import {
+  type RolloutMemory,
+  beginAttempt,
+  confirmCommit,
+  newMemory,
+  recordApplied,
+  recordDeploymentCount,
+  recordWritten,
+} from "./memory.ts";
+import { restoreAssignments, serializeAssignments } from "./stored-assignments.ts";
 
 function begin(memory: RolloutMemory, commit: string, isConfirmed: boolean, now: number): RolloutMemory {
   const key = { gitRepoUid: "u", commit, generation: now, forceSyncGeneration: 0 };
-  beginAttempt(memory, { key, isConfirmed, former: null, failedJob: null }, now);
+  beginAttempt(memory, { key, isConfirmed, previous: null, failedJob: null }, now);
   return memory;
 }
 
@@ -17,10 +25,10 @@ test.each<[string, commit: string, isConfirmed: boolean, Partial<RolloutMemory>]
   ["the same commit", "a", true, { commitMs: 1, isChangedEverywhere: true, unconfirmedCommit: "" }],
 ])("an attempt at %s takes over no proof", (_name, commit, isConfirmed, expected) => {
   const memory = { ...begin(newMemory(), "a", true, 1), isChangedEverywhere: true, hasMetRule: true };
-  noteApplied(memory, [], 2);
-  noteWritten(memory, true, 2);
-  confirm(memory, 3);
-  noteCounted(memory, { version: 7, hasAll: true }, 4);
+  recordApplied(memory, [], 2);
+  recordWritten(memory, true, 2);
+  confirmCommit(memory, 3);
+  recordDeploymentCount(memory, { version: 7, hasAll: true }, 4);
   const unproven = { appliedMs: Infinity, firstAppliedMs: Infinity, confirmedMs: Infinity, hasMetRule: false, version: -1 };
   expect(begin(memory, commit, isConfirmed, 9)).toMatchObject({
     ...unproven,
@@ -32,14 +40,14 @@ test.each<[string, commit: string, isConfirmed: boolean, Partial<RolloutMemory>]
 
 test("each broken clause of rule A keeps its time, and only the first time that it holds is progress", () => {
   const memory = begin(newMemory(), "a", true, 1);
-  noteApplied(memory, ["JobUnfinished"], 2);
-  noteApplied(memory, ["NotAccepted", "JobUnfinished"], 3);
+  recordApplied(memory, ["JobUnfinished"], 2);
+  recordApplied(memory, ["NotAccepted", "JobUnfinished"], 3);
   expect(Object.fromEntries(memory.waits)).toEqual({ JobUnfinished: 2, NotAccepted: 3 });
-  noteApplied(memory, [], 4);
-  noteWritten(memory, true, 4);
-  noteApplied(memory, ["NotAccepted"], 5);
-  noteApplied(memory, [], 6);
-  noteWritten(memory, true, 6);
+  recordApplied(memory, [], 4);
+  recordWritten(memory, true, 4);
+  recordApplied(memory, ["NotAccepted"], 5);
+  recordApplied(memory, [], 6);
+  recordWritten(memory, true, 6);
   expect(memory).toMatchObject({ appliedMs: 6, firstAppliedMs: 4, progressMs: 4 });
 });
 
@@ -47,13 +55,21 @@ test("the stored form of a trouble is worked out again only after a look at its 
   const memory = begin(newMemory(), "a", true, 1);
   const assignment = { ...newAssignment(), key: "abcdef" };
   memory.bundles.set("uid", assignment);
-  const usual = { isLabelled: true, isSound: false, isNewWork: true, isPermanent: false, isResourceError: false, isBack: false };
-  const fail = (now: number) => observe(assignment, { ...usual, found: broken("BundleError") }, now);
-  const storedErrorMs = () => recallAssignments(storeAssignments(memory, new Alarm(9)), 1).get("abcdef")?.trouble?.errorMs;
+  const usual = {
+    isLabelled: true,
+    isOkOrModified: false,
+    isNewWork: true,
+    isPermanent: false,
+    isResourceError: false,
+    hasReconnected: false,
+  };
+  const fail = (now: number) => observeAssignment(assignment, { ...usual, violation: newViolation("BundleError") }, now);
+  const storedErrorMs = () =>
+    restoreAssignments(serializeAssignments(memory, new WakeTimer(9)), 1).get("abcdef")?.problem?.errorMs;
   fail(2);
   expect(storedErrorMs()).toBe(2);
-  const { troubleRow } = assignment;
-  expect([storedErrorMs(), troubleRow !== undefined && assignment.troubleRow === troubleRow]).toEqual([2, true]);
+  const { problemRow } = assignment;
+  expect([storedErrorMs(), problemRow !== undefined && assignment.problemRow === problemRow]).toEqual([2, true]);
   fail(5);
   expect(storedErrorMs()).toBe(5);
 });

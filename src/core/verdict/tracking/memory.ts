@@ -1,10 +1,10 @@
-import type { BundleRecord, GitRepoRecord, DeploymentPlace } from "../../fleet/record.ts";
-import { clusterKeyOf } from "../../fleet/record-key.ts";
+import type { BundleRecord, GitRepoRecord, DeploymentLocation } from "../../fleet/record.ts";
+import { getClusterKey } from "../../fleet/record-key.ts";
 import { limits } from "../../limits.ts";
-import { type Assignment, carryOver } from "./assignment.ts";
+import { type Assignment, carryOverAssignment } from "./assignment.ts";
 import { type ReadyRule, readyRule } from "../ready-rule/ready-rule.ts";
 import type { ReasonCode } from "../reasons/reason-codes.ts";
-import { type Recollection, nothingRecalled } from "./recollection.ts";
+import { type RestoredMemory, nothingRestored } from "./restored-memory.ts";
 import type { RolloutKey } from "../rollout.ts";
 import { type JobMemory, noJob } from "./track-jobs.ts";
 import type { PollMemory } from "./track-polls.ts";
@@ -16,13 +16,13 @@ import { type Absences, noAbsences } from "./absences.ts";
  * Notification's settings. Only the transitions in this file set its fields. Times are milliseconds since the epoch; Infinity means
  * that the condition is not true.
  */
-export type RolloutMemory = Readonly<Fields>;
+export type RolloutMemory = Readonly<MutableMemory>;
 
-interface Fields {
+interface MutableMemory {
   readonly rule: ReadyRule;
   key: RolloutKey | null;
   /** The last commit that Fleet applied before this rollout, and the earliest time since when it may run; null if there is none. */
-  former: AppliedCommit | null;
+  previous: AppliedCommit | null;
   /** The last commit whose repository was known; null before the first check (core/reconcile/foreign-commit.ts). */
   shown: ShownCommit | null;
   /** The GitRepo's branch and revision, which are known from nowhere else once it is deleted. */
@@ -31,7 +31,7 @@ interface Fields {
   /** The start of the first attempt at this commit. A problem that is older is not the commit's. */
   commitMs: number;
   /** What the rollout has taken away: by `namespace/name` the clusters that lost a bundle, and the names of those bundles. */
-  readonly removed: { readonly clusters: Map<string, DeploymentPlace>; readonly bundles: Set<string> };
+  readonly removed: { readonly clusters: Map<string, DeploymentLocation>; readonly bundles: Set<string> };
   /** True if something changed, but a restart has lost on which clusters. */
   isChangedEverywhere: boolean;
   /** True once an object has vanished while this process watched, or since the former process stored the memory. */
@@ -67,7 +67,7 @@ interface Fields {
   /** Since when the host is known to have another head than the rollout's commit. Known only if a rule asks for `GitRepoBehind`. */
   behindMs: number;
   /** A commit that Fleet polled but refuses (Accepted=False), and since when. */
-  refused: { readonly commit: string; readonly sinceMs: number } | null;
+  rejected: { readonly commit: string; readonly sinceMs: number } | null;
   /** Since when each part of rule A does not hold. */
   waits: ReadonlyMap<ReasonCode, number>;
   /** True if there are as many BundleDeployments as the Bundles count. */
@@ -77,12 +77,12 @@ interface Fields {
 
   /** By uid. */
   readonly bundles: Map<string, Assignment>;
-  readonly deployments: Map<string, Assignment & DeploymentPlace>;
+  readonly deployments: Map<string, Assignment & DeploymentLocation>;
   readonly bundlesByName: Map<string, BundleRecord>;
-  /** Uid of a BundleDeployment with unanswered work → its cluster's last check-in when the work was given (track-answers.ts). */
-  readonly unanswered: Map<string, number>;
+  /** Uid of a BundleDeployment with unanswered work → its cluster's last check-in when the work was given (track-responses.ts). */
+  readonly awaitingAgent: Map<string, number>;
   /** What an earlier process stored. Empty after the first pass over the objects. */
-  recalled: Recollection;
+  restored: RestoredMemory;
   /** The version of the view's change log that was seen; -1: all objects must be read. */
   version: number;
   trackedMs: number;
@@ -92,7 +92,7 @@ interface Fields {
 }
 
 /** The start values of the fields that every attempt has to prove again. */
-const unproven = {
+const attemptDefaults = {
   hasMetRule: false,
   appliedMs: Infinity,
   writtenMs: Infinity,
@@ -106,14 +106,14 @@ const unproven = {
   hasAllDeployments: false,
   countedMs: Infinity,
   version: -1,
-} satisfies Partial<Fields>;
+} satisfies Partial<MutableMemory>;
 
 /** An empty memory. `rule` is for tests that leave a clause out. */
 export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
   return {
     rule,
     key: null,
-    former: null,
+    previous: null,
     shown: null,
     followed: { branch: "", revision: "" },
     startedMs: Infinity,
@@ -126,17 +126,17 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     failedJob: null,
     progressMs: 0,
     job: { ...noJob },
-    polls: { newestMs: 0, pollingCommit: "", failingMs: Infinity, later: 0 },
-    refused: null,
+    polls: { newestMs: 0, pollingCommit: "", failingMs: Infinity, laterCount: 0 },
+    rejected: null,
     bundles: new Map(),
     deployments: new Map(),
-    unanswered: new Map(),
+    awaitingAgent: new Map(),
     bundlesByName: new Map(),
-    recalled: nothingRecalled,
+    restored: nothingRestored,
     trackedMs: 0,
     failingApps: "",
     absences: noAbsences,
-    ...unproven,
+    ...attemptDefaults,
   };
 }
 
@@ -145,20 +145,20 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
  * have cloned its own commit. If not, that Job may have cloned the new commit, so the clusters that it changed stay changed.
  */
 export function beginAttempt(
-  memory: Fields,
-  { isConfirmed, ...next }: Pick<Fields, "former" | "failedJob"> & { key: RolloutKey; isConfirmed: boolean },
+  memory: MutableMemory,
+  { isConfirmed, ...next }: Pick<MutableMemory, "previous" | "failedJob"> & { key: RolloutKey; isConfirmed: boolean },
   now: number,
 ): void {
   const {
     job,
     polls,
-    recalled: { assignments },
+    restored: { assignments },
   } = memory;
   const from = memory.key?.commit ?? "";
-  const succession = { from, to: next.key.commit, isConfirmed, isRepeat: memory.commitMs < memory.startedMs };
+  const transition = { from, to: next.key.commit, isConfirmed, isRepeat: memory.commitMs < memory.startedMs };
   for (const it of [...memory.bundles.values(), ...memory.deployments.values()]) {
-    const isOfLaterCommit = memory.hasMetRule && it.labelledMs === Infinity && it.changedBy !== "";
-    carryOver(it, { ...succession, isUnseen: assignments.size > 0 ? !assignments.has(it.key) : isOfLaterCommit });
+    const isFromLaterCommit = memory.hasMetRule && it.labelledMs === Infinity && it.changedBy !== "";
+    carryOverAssignment(it, { ...transition, isUnseen: assignments.size > 0 ? !assignments.has(it.key) : isFromLaterCommit });
   }
   if (from !== next.key.commit) {
     if (isConfirmed) memory.removed.clusters.clear();
@@ -168,42 +168,46 @@ export function beginAttempt(
     memory.completedCommit = memory.hasMetRule ? from : "";
     memory.commitMs = now;
   }
-  Object.assign(memory, unproven, next, { startedMs: now, progressMs: now });
+  Object.assign(memory, attemptDefaults, next, { startedMs: now, progressMs: now });
   memory.job = { ...noJob, endedCount: job.endedCount, missedPollMs: polls.newestMs };
-  memory.polls = { ...polls, later: 0 };
+  memory.polls = { ...polls, laterCount: 0 };
 }
 
 /**
  * Ends a restart, once the objects were compared with what was stored. If objects have vanished, their clusters are unknown, so
  * all clusters count as changed. A rollout that was not stuck has no stored time of progress, and gets its full deadline again.
  */
-export function forgetRecalled(memory: Fields, now: number): void {
-  memory.hasLostObjects = memory.recalled.assignments.size > memory.bundles.size + memory.deployments.size;
+export function finishRestore(memory: MutableMemory, now: number): void {
+  memory.hasLostObjects = memory.restored.assignments.size > memory.bundles.size + memory.deployments.size;
   memory.isChangedEverywhere ||= memory.hasLostObjects && !memory.hasMetRule;
   if (memory.progressMs === Infinity) memory.progressMs = now;
-  memory.recalled = nothingRecalled;
+  memory.restored = nothingRestored;
 }
 
 /**
  * Follows a commit that Fleet refuses (a restriction, a secret, a Job that cannot be made). It is only in `pollingCommit`
  * (fleet-facts §1.1, step 3). After a restart a known refusal is due at once: the older commit must not be reported in between.
  */
-export function followRefusal(memory: Fields, { pollingCommit, commit, accepted }: GitRepoRecord, now: number): void {
-  const isRefused = accepted?.status === "False" && pollingCommit !== "" && pollingCommit !== commit;
-  const sinceMs = memory.key?.commit === pollingCommit ? now - limits.refusedMs : now;
-  if (!isRefused) memory.refused = null;
-  else if (memory.refused?.commit !== pollingCommit) memory.refused = { commit: pollingCommit, sinceMs };
+export function trackRejectedCommit(
+  memory: MutableMemory,
+  { pollingCommit, commit, accepted }: GitRepoRecord,
+  now: number,
+): void {
+  const isRejected = accepted?.status === "False" && pollingCommit !== "" && pollingCommit !== commit;
+  const sinceMs = memory.key?.commit === pollingCommit ? now - limits.rejectedMs : now;
+  if (!isRejected) memory.rejected = null;
+  else if (memory.rejected?.commit !== pollingCommit) memory.rejected = { commit: pollingCommit, sinceMs };
 }
 
 /** Notes which clauses of rule A are broken. A clause that was already broken keeps the time at which it broke. */
-export function noteApplied(memory: Fields, codes: readonly ReasonCode[], now: number): void {
+export function recordApplied(memory: MutableMemory, codes: readonly ReasonCode[], now: number): void {
   const lasting = [...memory.waits].filter(([code]) => codes.includes(code));
   memory.waits = new Map([...lasting, ...codes.filter((it) => !memory.waits.has(it)).map((it) => [it, now] as const)]);
   memory.appliedMs = codes.length > 0 ? Infinity : Math.min(memory.appliedMs, now);
 }
 
 /** Notes whether the Job has ended and has written Bundles. Only a poll after the first such moment confirms the commit. */
-export function noteWritten(memory: Fields, isWritten: boolean, now: number): void {
+export function recordWritten(memory: MutableMemory, isWritten: boolean, now: number): void {
   memory.writtenMs = isWritten ? Math.min(memory.writtenMs, now) : Infinity;
   if (!isWritten || memory.firstAppliedMs !== Infinity) return;
   memory.firstAppliedMs = now;
@@ -215,7 +219,7 @@ export function noteWritten(memory: Fields, isWritten: boolean, now: number): vo
  * Forgets the confirmation, because a new Job for the same commit clones again. `wasConfirmed` is kept to decide which commit
  * made the changes so far: the Job of a new revision can be seen before its GitRepo.
  */
-export function forgetApplied(memory: Fields, wasConfirmed: boolean): void {
+export function resetConfirmation(memory: MutableMemory, wasConfirmed: boolean): void {
   memory.wasConfirmed = wasConfirmed;
   memory.firstAppliedMs = Infinity;
   memory.firstAppliedPollMs = Infinity;
@@ -223,38 +227,38 @@ export function forgetApplied(memory: Fields, wasConfirmed: boolean): void {
 }
 
 /** Notes that the commit was still the branch's head at `atMs`, after it was applied. The earliest proof counts. */
-export function confirm(memory: Fields, atMs: number): void {
+export function confirmCommit(memory: MutableMemory, atMs: number): void {
   memory.confirmedMs = Math.min(memory.confirmedMs, atMs);
 }
 
 /** Records the branch's head that `judge` asked for (`wantsBranchHeadAfterMs`), unless a later request was answered first. */
-export function answerBranchHead(memory: Fields, head: BranchHead): void {
-  if (memory.branchHead !== null && memory.branchHead.askedMs > head.askedMs) return;
+export function recordBranchHead(memory: MutableMemory, head: BranchHead): void {
+  if (memory.branchHead !== null && memory.branchHead.requestedMs > head.requestedMs) return;
   memory.branchHead = head;
-  if (head.sha === memory.key?.commit && head.askedMs >= memory.firstAppliedMs) confirm(memory, head.askedMs);
+  if (head.sha === memory.key?.commit && head.requestedMs >= memory.firstAppliedMs) confirmCommit(memory, head.requestedMs);
 }
 
 /** Records whether Fleet is behind its branch. Returns true if that changes the memory. */
-export function noteBehind(memory: Fields, isBehind: boolean, now: number): boolean {
+export function recordBehind(memory: MutableMemory, isBehind: boolean, now: number): boolean {
   const before = memory.behindMs;
   memory.behindMs = isBehind ? Math.min(before, now) : Infinity;
   return memory.behindMs !== before;
 }
 
-export function noteShown(memory: Fields, shown: ShownCommit): void {
+export function recordShownCommit(memory: MutableMemory, shown: ShownCommit): void {
   memory.shown = shown;
 }
 
-export function noteFailingApps(memory: Fields, failingApps: string): void {
+export function recordFailingApps(memory: MutableMemory, failingApps: string): void {
   memory.failingApps = failingApps;
 }
 
-export function noteAbsences(memory: Fields, absences: Absences): void {
+export function recordAbsences(memory: MutableMemory, absences: Absences): void {
   memory.absences = absences;
 }
 
 /** Starts the deadline of Fleet's controllers again. */
-export function noteProgress(memory: Fields, now: number): void {
+export function recordProgress(memory: MutableMemory, now: number): void {
   memory.progressMs = now;
 }
 
@@ -263,32 +267,36 @@ export function noteProgress(memory: Fields, now: number): void {
  * cluster that leaves. The loss restarts the settle time also if the count was wrong before, because a target may not wait for the
  * count (missing-deployments.ts).
  */
-export function forgetObject(memory: Fields, uid: string): void {
+export function removeTrackedObject(memory: MutableMemory, uid: string): void {
   const { bundles, bundlesByName, deployments, removed } = memory;
   if (bundles.delete(uid)) for (const [name, it] of bundlesByName) if (it.uid === uid) bundlesByName.delete(name);
-  const known = deployments.get(uid);
-  if (known === undefined) return;
-  const { clusterNamespace, clusterName, bundleName } = known;
-  const place = { clusterNamespace, clusterName, bundleName };
+  const assignment = deployments.get(uid);
+  if (assignment === undefined) return;
+  const { clusterNamespace, clusterName, bundleName } = assignment;
+  const location = { clusterNamespace, clusterName, bundleName };
   deployments.delete(uid);
   memory.hasLostObjects = true;
-  memory.unanswered.delete(uid);
+  memory.awaitingAgent.delete(uid);
   if (!memory.hasAllDeployments) memory.countedMs = Infinity;
   if (memory.hasMetRule) return;
-  removed.clusters.set(clusterKeyOf(place), place);
-  removed.bundles.add(place.bundleName);
+  removed.clusters.set(getClusterKey(location), location);
+  removed.bundles.add(location.bundleName);
 }
 
 /** Notes that the objects were read up to `version` of the change log, and whether the BundleDeployments are all there. */
-export function noteCounted(memory: Fields, { version, hasAll }: { version: number; hasAll: boolean }, now: number): void {
+export function recordDeploymentCount(
+  memory: MutableMemory,
+  { version, hasAll }: { version: number; hasAll: boolean },
+  now: number,
+): void {
   memory.countedMs = hasAll === memory.hasAllDeployments ? Math.min(memory.countedMs, now) : now;
   memory.hasAllDeployments = hasAll;
   memory.version = version;
 }
 
 /** Ends a pass of `track` over the GitRepo. */
-export function noteTracked(
-  memory: Fields,
+export function finishTracking(
+  memory: MutableMemory,
   { gitRepo, hasMetRule }: { gitRepo: GitRepoRecord; hasMetRule: boolean },
   now: number,
 ): void {

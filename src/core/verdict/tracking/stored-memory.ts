@@ -1,19 +1,19 @@
 import { z } from "zod";
-import { safeText } from "../../fleet/errors/read-error.ts";
-import { clusterKeyOf } from "../../fleet/record-key.ts";
+import { sanitizeError } from "../../fleet/errors/read-error.ts";
+import { getClusterKey } from "../../fleet/record-key.ts";
 import { limits } from "../../limits.ts";
-import { Alarm } from "../alarm.ts";
+import { WakeTimer } from "../wake-timer.ts";
 import { type RolloutMemory, newMemory } from "./memory.ts";
 import type { StoredHealth } from "./health.ts";
 import type { ReasonCode } from "../reasons/reason-codes.ts";
-import { recallAssignments, splitKeys, storeAssignments, storedAssignments } from "./stored-assignments.ts";
+import { restoreAssignments, splitAssignmentKeys, serializeAssignments, storedAssignments } from "./stored-assignments.ts";
 import { parseJson } from "../../fleet/raw-value.ts";
-import { restoreAbsences, storeAbsences } from "./absences.ts";
+import { restoreAbsences, serializeAbsences } from "./absences.ts";
 
 /** The stored length of a failed Job's message. */
 const storedMessageMax = 300;
 
-const stored = z.object({
+const storedSchema = z.object({
   key: z.object({
     gitRepoUid: z.string(),
     commit: z.string(),
@@ -72,15 +72,15 @@ const stored = z.object({
  * confirmed, and the assignments (so that a restart changes no count and no deadline). The text changes only a
  * few times in a rollout. `changesMs`: when it will change by time alone; Infinity if never.
  */
-export function storeMemory(memory: RolloutMemory): { readonly text: string; readonly changesMs: number } {
+export function serializeMemory(memory: RolloutMemory): { readonly text: string; readonly changesMs: number } {
   const { key, job, trackedMs } = memory;
   if (key === null) return { text: "", changesMs: Infinity };
-  const alarm = new Alarm(trackedMs);
-  const isOld = (sinceMs: number) => alarm.passed(sinceMs + limits.storedSinceMs);
-  const assignments = storeAssignments(memory, alarm);
+  const timer = new WakeTimer(trackedMs);
+  const isOld = (sinceMs: number) => timer.hasPassed(sinceMs + limits.storedSinceMs);
+  const assignments = serializeAssignments(memory, timer);
   const { clusters, bundles } = memory.removed;
   const everywhere = memory.isChangedEverywhere || clusters.size > limits.listedClustersMax;
-  const value: z.input<typeof stored> = {
+  const value: z.input<typeof storedSchema> = {
     key,
     branch: memory.followed.branch,
     revision: memory.followed.revision,
@@ -91,12 +91,12 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
     jobMessage: job.message.slice(0, storedMessageMax),
     applied: memory.firstAppliedMs === Infinity ? null : { ms: memory.firstAppliedMs, pollMs: memory.firstAppliedPollMs },
     confirmed: memory.confirmedMs !== Infinity,
-    wanted: memory.polls.later >= 2,
+    wanted: memory.polls.laterCount >= 2,
     stuckSinceMs: !memory.hasMetRule && isOld(memory.progressMs) ? memory.progressMs : null,
     behindMs: memory.behindMs === Infinity ? undefined : memory.behindMs,
-    former: lastAppliedOf(memory),
+    former: getPreviousToStore(memory),
     failingApps: memory.failingApps || undefined,
-    absences: storeAbsences(memory.absences),
+    absences: serializeAbsences(memory.absences),
     waits: Object.fromEntries([...memory.waits].filter(([, sinceMs]) => isOld(sinceMs))),
     // Every write of a Delivery carries this text, so the usual values are left out.
     objects: {
@@ -111,32 +111,32 @@ export function storeMemory(memory: RolloutMemory): { readonly text: string; rea
     },
     troubles: {},
   };
-  return { text: JSON.stringify(value), changesMs: alarm.nextMs };
+  return { text: JSON.stringify(value), changesMs: timer.nextMs };
 }
 
-function lastAppliedOf({ former, firstAppliedMs, job }: RolloutMemory): z.input<typeof stored>["former"] {
-  return former !== null && (firstAppliedMs === Infinity || job.outcome === "failed") ? former : undefined;
+function getPreviousToStore({ previous, firstAppliedMs, job }: RolloutMemory): z.input<typeof storedSchema>["former"] {
+  return previous !== null && (firstAppliedMs === Infinity || job.outcome === "failed") ? previous : undefined;
 }
 
 /** The fields that change with every commit, even with a commit that changes no bundle. */
 const progressFields = new Set(["commit", "former", "startedMs", "commitMs", "held", "applied", "confirmed", "wanted"]);
 
-/** True if two texts of `storeMemory` have the same assignments, failures and long waits. */
-export function differsOnlyInProgress(one: string, other: string): boolean {
-  const lasting = (text: string) =>
+/** True if two texts of `serializeMemory` have the same assignments, failures and long waits. */
+export function isSameExceptProgress(one: string, other: string): boolean {
+  const stripProgress = (text: string) =>
     JSON.stringify(parseJson(text), (name, value: unknown) =>
       progressFields.has(name) || (name === "job" && value !== "failed") ? undefined : value,
     );
-  return parseJson(one) !== null && lasting(one) === lasting(other);
+  return parseJson(one) !== null && stripProgress(one) === stripProgress(other);
 }
 
 function hasOpenChange({ bundles, deployments }: RolloutMemory): boolean {
   return [...bundles.values(), ...deployments.values()].some((it) => it.changedBy !== "");
 }
 
-/** Reads a text of `storeMemory`. null if the text is not valid: the rollout then counts as seen for the first time. */
+/** Reads a text of `serializeMemory`. null if the text is not valid: the rollout then counts as seen for the first time. */
 export function restoreMemory(text: string): RolloutMemory | null {
-  const parsed = stored.safeParse(parseJson(text));
+  const parsed = storedSchema.safeParse(parseJson(text));
   if (!parsed.success) return null;
   const value = parsed.data;
   const { objects, applied, startedMs } = value;
@@ -150,7 +150,7 @@ export function restoreMemory(text: string): RolloutMemory | null {
     startedMs,
     commitMs,
     removed: {
-      clusters: new Map(objects?.removed?.map((it) => [clusterKeyOf(it), it])),
+      clusters: new Map(objects?.removed?.map((it) => [getClusterKey(it), it])),
       bundles: new Set(objects?.removedBundles),
     },
     isChangedEverywhere: everywhere,
@@ -158,24 +158,28 @@ export function restoreMemory(text: string): RolloutMemory | null {
     hasMetRule: value.held,
     progressMs: value.stuckSinceMs ?? Infinity,
     behindMs: value.behindMs ?? Infinity,
-    former: value.former,
+    previous: value.former,
     failingApps: value.failingApps ?? "",
     absences: restoreAbsences(value.absences),
-    job: { ...empty.job, outcome: value.job, message: safeText(value.jobMessage, false) },
-    polls: { ...empty.polls, newestMs: pollMs ?? 0, later: value.wanted ? 2 : 0 },
+    job: { ...empty.job, outcome: value.job, message: sanitizeError(value.jobMessage, false) },
+    polls: { ...empty.polls, newestMs: pollMs ?? 0, laterCount: value.wanted ? 2 : 0 },
     firstAppliedMs,
     firstAppliedPollMs: pollMs ?? Infinity,
     confirmedMs: value.confirmed ? firstAppliedMs : Infinity,
     waits: new Map(Object.entries(value.waits) as [ReasonCode, number][]),
-    recalled: {
-      assignments: objects === undefined ? new Map() : recallAssignments(objects, startedMs),
-      errorKeys: new Set(splitKeys(errors)),
-      troubles: formerTroubles(value),
+    restored: {
+      assignments: objects === undefined ? new Map() : restoreAssignments(objects, startedMs),
+      errorKeys: new Set(splitAssignmentKeys(errors)),
+      legacyProblems: restoreLegacyProblems(value),
     },
   };
 }
 
-function formerTroubles({ troubles, relapses, unanswered }: z.infer<typeof stored>): ReadonlyMap<string, StoredHealth> {
+function restoreLegacyProblems({
+  troubles,
+  relapses,
+  unanswered,
+}: z.infer<typeof storedSchema>): ReadonlyMap<string, StoredHealth> {
   return new Map(
     [troubles, relapses, unanswered].flatMap(Object.keys).map((key): [string, StoredHealth] => {
       const [brokenMs, errorMs] = troubles[key] ?? [Infinity, null];

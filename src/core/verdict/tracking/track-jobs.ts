@@ -6,9 +6,9 @@ import type { RolloutKey } from "../rollout.ts";
 import { isCloneError } from "../../fleet/errors/job-error.ts";
 
 /** What is known of the Job that writes the rollout's bundles. Only this file changes it. */
-export type JobMemory = Readonly<Fields>;
+export type JobMemory = Readonly<MutableJobMemory>;
 
-interface Fields {
+interface MutableJobMemory {
   outcome: JobOutcome;
   message: string;
   /** `status.completionTime`; 0 if it was not seen. */
@@ -22,7 +22,7 @@ interface Fields {
 
 export const noJob: JobMemory = { outcome: "notSeen", message: "", completedMs: 0, uid: "", endedCount: 0, missedPollMs: 0 };
 
-interface Followed {
+interface JobContext {
   readonly view: GitRepoView;
   readonly key: RolloutKey;
   /** The time of the newest poll. */
@@ -42,15 +42,15 @@ interface Followed {
  * Returns "another" for any Job not seen before, even the first. Earlier conclusions were then about a former Job: Fleet observes
  * a forced sync before it makes the Job.
  */
-export function followJobs(job: Fields, { view, key, polledMs, failedMs }: Followed, now: number): "same" | "another" {
+export function trackJobs(job: MutableJobMemory, { view, key, polledMs, failedMs }: JobContext, now: number): "same" | "another" {
   const { gitRepo } = view;
   const seenUid = job.uid;
-  for (const ended of endedSince(view, job.endedCount)) if (isOf(ended, key)) setJob(job, ended);
+  for (const ended of listEndedSince(view, job.endedCount)) if (belongsToAttempt(ended, key)) setJob(job, ended);
   job.endedCount = view.endedJobs.count;
-  const present = presentJob(view, key);
+  const present = findCurrentJob(view, key);
   if (present !== undefined) setJob(job, present);
-  else if (job.outcome === "unfinished" || (job.outcome === "failed" && deniesFailure(gitRepo))) missJob(job, polledMs);
-  if (job.outcome === "failed") job.message = bestFailureMessage(job.message, gitRepo);
+  else if (job.outcome === "unfinished" || (job.outcome === "failed" && showsNoFailure(gitRepo))) markJobMissed(job, polledMs);
+  if (job.outcome === "failed") job.message = selectFailureMessage(job.message, gitRepo);
   // The Job failed before this process watched. Trust `gitJobStatus` alone once it has lasted for a while.
   if (job.outcome === "notSeen" && gitRepo.gitJobStatus === "Failed" && now - failedMs >= limits.jobFailedMs) {
     job.outcome = "failed";
@@ -63,22 +63,22 @@ export function followJobs(job: Fields, { view, key, polledMs, failedMs }: Follo
  * True if Fleet has given up the Job `before` for another one, as after a change of a Secret. A new Job has a new deadline. The uid
  * is not stored, so a Job that is found again after a restart is not new.
  */
-export function isStartedOver(before: JobMemory, job: JobMemory): boolean {
+export function isJobRestarted(before: JobMemory, job: JobMemory): boolean {
   return (before.outcome === "failed" && job.outcome !== "failed") || (before.uid !== "" && before.uid !== job.uid);
 }
 
 /**
  * The message for a failed Job. The Job's own text says only that its backoff limit was reached, so the GitRepo's `Stalled`
- * condition replaces the `known` message. A failed poll overwrites `Stalled`, and that text is not about the Job.
+ * condition replaces the `existing` message. A failed poll overwrites `Stalled`, and that text is not about the Job.
  */
-function bestFailureMessage(known: string, { gitJobStatus, stalled, gitPolling }: GitRepoRecord): string {
-  if (gitJobStatus !== "Failed" || stalled?.status !== "True") return known;
-  const isOfPoll = stalled.message === gitPolling?.message;
-  if (isOfPoll || isCloneError(known)) return known;
-  return stalled.message || known;
+function selectFailureMessage(existing: string, { gitJobStatus, stalled, gitPolling }: GitRepoRecord): string {
+  if (gitJobStatus !== "Failed" || stalled?.status !== "True") return existing;
+  const isPollError = stalled.message === gitPolling?.message;
+  if (isPollError || isCloneError(existing)) return existing;
+  return stalled.message || existing;
 }
 
-function setJob(job: Fields, { uid, outcome, message, completedMs }: JobRecord): void {
+function setJob(job: MutableJobMemory, { uid, outcome, message, completedMs }: JobRecord): void {
   if (job.uid === uid && job.outcome === outcome) return;
   if (outcome !== "failed") job.message = "";
   else if (job.message === "") job.message = message;
@@ -87,7 +87,7 @@ function setJob(job: Fields, { uid, outcome, message, completedMs }: JobRecord):
   job.completedMs = completedMs;
 }
 
-function missJob(job: Fields, polledMs: number): void {
+function markJobMissed(job: MutableJobMemory, polledMs: number): void {
   job.outcome = "notSeen";
   job.message = "";
   job.missedPollMs = polledMs;
@@ -97,7 +97,7 @@ function missJob(job: Fields, polledMs: number): void {
  * True if the GitRepo's status shows that no Job has failed. The status of Fleet 0.13, which has no `pollingCommit`, is not
  * trusted: there the next poll forgets a failed Job that was deleted.
  */
-function deniesFailure({ gitJobStatus, pollingCommit }: GitRepoRecord): boolean {
+function showsNoFailure({ gitJobStatus, pollingCommit }: GitRepoRecord): boolean {
   return gitJobStatus !== "Failed" && pollingCommit !== "";
 }
 
@@ -105,17 +105,17 @@ function deniesFailure({ gitJobStatus, pollingCommit }: GitRepoRecord): boolean 
  * Fleet names a Job after its commit, so there is at most one. A Job of an older generation counts only while it runs, because it
  * may still write. Its outcome is that of another attempt.
  */
-function presentJob(view: GitRepoView, { commit, generation }: RolloutKey): JobRecord | undefined {
-  const counts = (it: JobRecord) => it.commit === commit && (it.generation >= generation || it.outcome === "unfinished");
-  const jobs = [...view.jobs.values()].filter(counts);
+function findCurrentJob(view: GitRepoView, { commit, generation }: RolloutKey): JobRecord | undefined {
+  const isRelevant = (it: JobRecord) => it.commit === commit && (it.generation >= generation || it.outcome === "unfinished");
+  const jobs = [...view.jobs.values()].filter(isRelevant);
   return jobs.find((it) => it.outcome !== "complete") ?? jobs.at(-1);
 }
 
-function endedSince({ endedJobs }: GitRepoView, count: number): readonly JobRecord[] {
-  const news = Math.max(0, endedJobs.count - count);
-  return news === 0 ? [] : endedJobs.recent.slice(-news);
+function listEndedSince({ endedJobs }: GitRepoView, count: number): readonly JobRecord[] {
+  const newCount = Math.max(0, endedJobs.count - count);
+  return newCount === 0 ? [] : endedJobs.recent.slice(-newCount);
 }
 
-function isOf(job: JobRecord, key: RolloutKey): boolean {
+function belongsToAttempt(job: JobRecord, key: RolloutKey): boolean {
   return job.commit === key.commit && job.generation === key.generation && job.forceSyncGeneration === key.forceSyncGeneration;
 }

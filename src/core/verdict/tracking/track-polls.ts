@@ -1,19 +1,19 @@
 import type { GitRepoRecord } from "../../fleet/record.ts";
 
 /** What Fleet's polls of the branch have shown. Only this file changes it. */
-export type PollMemory = Readonly<Fields>;
+export type PollMemory = Readonly<MutablePollMemory>;
 
-interface Fields {
+interface MutablePollMemory {
   /** The newest `status.lastPollingTriggered` seen. A write of the whole status can set Fleet's value back. */
   newestMs: number;
   pollingCommit: string;
   /** Since when polls were seen to fail; Infinity if they do not. */
   failingMs: number;
   /** Polls since the rollout started that still show its commit. */
-  later: number;
+  laterCount: number;
 }
 
-export function followPollFailure(polls: Fields, { gitPolling }: GitRepoRecord, now: number): void {
+export function trackPollFailure(polls: MutablePollMemory, { gitPolling }: GitRepoRecord, now: number): void {
   polls.failingMs = gitPolling?.status === "False" ? Math.min(polls.failingMs, now) : Infinity;
 }
 
@@ -21,8 +21,8 @@ export function followPollFailure(polls: Fields, { gitPolling }: GitRepoRecord, 
  * Returns true if a new poll still shows the rollout's commit. The poll that begins a rollout (`isNew`) does not count, and neither
  * does a failed one, although it updates the poll time too.
  */
-export function followPolls(
-  polls: Fields,
+export function trackPolls(
+  polls: MutablePollMemory,
   gitRepo: GitRepoRecord,
   { commit, isNew }: { commit: string | undefined; isNew: boolean },
 ): boolean {
@@ -35,6 +35,6 @@ export function followPolls(
   polls.newestMs = Math.max(polls.newestMs, lastPollingMs);
   polls.pollingCommit = pollingCommit;
   if (isNew || !hasPolled) return false;
-  if (pollingCommit === "" || pollingCommit === commit) polls.later += 1;
+  if (pollingCommit === "" || pollingCommit === commit) polls.laterCount += 1;
   return isShown;
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { bundle, bundleDeployment, gitRepo, job, type Rollout, shaOf } from "../../../../bench/rollout-objects.ts";
 import { Inventory } from "../../fleet/inventory.ts";
-import { project } from "../../fleet/project.ts";
-import { newMemory, track } from "./track.ts";
+import { projectObject } from "../../fleet/project.ts";
+import { newMemory, updateMemory } from "./track.ts";
 
 const rollout: Rollout = { gitRepo: "shop", commit: shaOf("shop"), repo: "https://github.com/acme/shop", clusters: ["c0"] };
 /** The Job's own completion time. */
@@ -14,7 +14,7 @@ function applied({ hasJob = true } = {}) {
   const memory = newMemory();
   let now = completedMs + 1_000;
   const put = (object: { readonly metadata: object }, uid: string) => {
-    const record = project({ ...object, metadata: { ...object.metadata, uid, generation: 1 } });
+    const record = projectObject({ ...object, metadata: { ...object.metadata, uid, generation: 1 } });
     if (record !== null) inventory.apply({ kind: "put", record });
   };
   const poll = (polledMs: number) => {
@@ -27,7 +27,7 @@ function applied({ hasJob = true } = {}) {
     const view = inventory.view("shop");
     if (view === null) throw new Error("there is no GitRepo");
     now += 1_000;
-    track(memory, view, now);
+    updateMemory(memory, view, now);
     return memory.confirmedMs !== Infinity;
   };
   const bringJob = () => put(job(rollout, { uid: "shop", generation: 1 }), "shop-job");

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { helmOptions } from "../../../../src/commands/helm-options.ts";
-import { shellCommand } from "../../../../src/core/text/shell-command.ts";
+import { toHelmOptions } from "../../../../src/commands/helm-options.ts";
+import { buildShellCommand } from "../../../../src/core/text/shell-command.ts";
 import { brokenInstalls, commandsIn } from "../../../support/samples/broken-installs.ts";
 import { type DoctorStage, useDoctorStage } from "../../../support/samples/doctor-stage.ts";
 import { paste } from "../../../support/samples/paste.ts";
@@ -36,7 +36,7 @@ test.each([...worlds, ...hosts.map((it) => [`only ${it}`, onlyOn(`https://${it}/
 test.each(["a,image.repository=theirs", "{a}", String.raw`a\b`, "007", "1e3", "null", "True", "a'b $(marker)"])(
   "the text %s is one value for Helm",
   (text) => {
-    const flags = valueOptionsOf(shellCommand(["helm", ...helmOptions({ "env.GHE_HOST": text })]));
+    const flags = valueOptionsOf(buildShellCommand(["helm", ...toHelmOptions({ "env.GHE_HOST": text })]));
     expect(variablesOf(podsOf(render({ flags })))["GHE_HOST"]).toBe(text);
   },
 );

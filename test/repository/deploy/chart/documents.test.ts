@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { check } from "../../../../src/commands/check.ts";
+import { checkCommand } from "../../../../src/commands/check.ts";
 import { version } from "../../../../src/telemetry/version.ts";
 import { markedYaml } from "../../docs/markdown.ts";
 import { runCommand } from "../../docs/run-command.ts";
@@ -55,7 +55,7 @@ test("fleet.yaml: Helm renders the chart with the example's settings, and its No
   const path = valuesFile("fleet-values.yaml", stringify(options.values));
   const objects = render({ valuesFile: path, release: options.releaseName, namespace: defaultNamespace });
   const manifests = [...objects.values()].map((it) => stringify(it)).join("---\n");
-  const checked = await runCommand(check, ["-"], manifests);
+  const checked = await runCommand(checkCommand, ["-"], manifests);
   expect(checked).toMatchObject({ stdout: "", exitCode: 0 });
   expect(checked.stderr).toContain("Notifications checked: 3;");
 });

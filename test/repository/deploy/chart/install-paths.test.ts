@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { expect, onTestFinished, test } from "vitest";
 import { gitHubUnderTest } from "../../../../simulator/faces/github-api-under-test.ts";
-import { setup } from "../../../../src/commands/setup.ts";
+import { setupCommand } from "../../../../src/commands/setup.ts";
 import type { Manifest } from "../../../e2e/servers/control-plane/apply.ts";
 import { commandsIn } from "../../../support/samples/broken-installs.ts";
 import { followManifest } from "../../../support/samples/browser.ts";
@@ -34,7 +34,7 @@ async function renderSetup(): Promise<Objects> {
   const [stage, gitHub, terminal] = [await start("signalman.dev"), await gitHubUnderTest(), new Terminal()];
   onTestFinished(() => gitHub.close());
   const env = { KUBECONFIG: stage.kubeconfig, GITHUB_API_URL: gitHub.url };
-  const exitCode = setup({ args: ["--port=0"], env, stdin: Readable.from([]), stdout: terminal, stderr: terminal });
+  const exitCode = setupCommand({ args: ["--port=0"], env, stdin: Readable.from([]), stdout: terminal, stderr: terminal });
   await followManifest(await terminal.page);
   expect(await exitCode).toBe(0);
   return renderCommand(terminal.text);

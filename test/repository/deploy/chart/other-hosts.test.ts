@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { check } from "../../../../src/commands/check.ts";
-import { gitHubAccess } from "../../../../src/commands/run/github-access.ts";
+import { checkCommand } from "../../../../src/commands/check.ts";
+import { resolveGitHubAccess } from "../../../../src/commands/run/github-access.ts";
 import { root } from "../../docs/markdown.ts";
 import { runCommand } from "../../docs/run-command.ts";
 import { sampleSettings } from "../../../support/samples/settings.ts";
@@ -32,13 +32,13 @@ describe.each(["gitea", "gitlab"])("the guide's install for %s", (host) => {
         { name: "history", history: {} },
       ],
     });
-    expect(await runCommand(check, ["-"], JSON.stringify(notification))).toMatchObject({ exitCode: 0, stdout: "" });
+    expect(await runCommand(checkCommand, ["-"], JSON.stringify(notification))).toMatchObject({ exitCode: 0, stdout: "" });
   });
 
   test("expects no GitHub App, in the Pod, the log or the backup", () => {
     const objects = render({ set: [...set, "rancherBackup.enabled=true"] });
     const restartOn = variablesOf(podsOf(objects))["RESTART_ON"] ?? "";
-    expect(gitHubAccess(sampleSettings({ restartOn })).remark).toBe("");
+    expect(resolveGitHubAccess(sampleSettings({ restartOn })).warning).toBe("");
     expect(JSON.stringify(podsOf(objects))).not.toMatch(/github/i);
     expect(objects.get("ResourceSet signalman")?.["resourceSelectors"]).toContainEqual(
       expect.objectContaining({ resourceNames: [secretName] }),
@@ -48,7 +48,7 @@ describe.each(["gitea", "gitlab"])("the guide's install for %s", (host) => {
 
 test("the default install says in the log how to get an App", () => {
   const restartOn = variablesOf(podsOf(render()))["RESTART_ON"] ?? "";
-  expect(gitHubAccess(sampleSettings({ restartOn })).remark).toContain("signalman setup");
+  expect(resolveGitHubAccess(sampleSettings({ restartOn })).warning).toContain("signalman setup");
 });
 
 test("the token goes only to destinations that name no server and no credentials", () => {

@@ -2,12 +2,12 @@ import { readdirSync } from "node:fs";
 import { resolve } from "node:path";
 import { readRecording } from "../../../../src/commands/replay/recording.ts";
 import { Inventory } from "../../../../src/core/fleet/inventory.ts";
-import { project } from "../../../../src/core/fleet/project.ts";
+import { projectObject } from "../../../../src/core/fleet/project.ts";
 import type { RecordChange } from "../../../../src/core/fleet/record.ts";
-import { judge } from "../../../../src/core/verdict/judge.ts";
+import { evaluateRollout } from "../../../../src/core/verdict/evaluate.ts";
 import type { ReadyRule } from "../../../../src/core/verdict/ready-rule/ready-rule.ts";
 import type { Rollout } from "../../../../src/core/verdict/rollout.ts";
-import { newMemory, track } from "../../../../src/core/verdict/tracking/track.ts";
+import { newMemory, updateMemory } from "../../../../src/core/verdict/tracking/track.ts";
 import { RecordedTruth } from "../recorded-truth.ts";
 
 const folder = resolve(import.meta.dirname, "../../../recordings");
@@ -35,7 +35,7 @@ async function readJudgeable(file: string): Promise<Judgeable> {
     gitRepo: meta.gitrepo,
     truth: new RecordedTruth(path),
     changes: changes.flatMap(({ ms, type, object }) => {
-      const record = project(object);
+      const record = projectObject(object);
       if (record === null) return [];
       const change: RecordChange =
         type === "DELETED" ? { kind: "remove", recordKind: record.kind, uid: record.uid } : { kind: "put", record };
@@ -64,8 +64,8 @@ export function judged(
     const view = inventory.view(uid);
     wakeAtMs = Infinity;
     if (view === null) return;
-    track(memory, view, nowMs);
-    const judgement = judge({ view, memory, timing, modified: "failure" }, nowMs);
+    updateMemory(memory, view, nowMs);
+    const judgement = evaluateRollout({ view, memory, timing, modified: "failure" }, nowMs);
     wakeAtMs = Math.max(judgement.wakeAtMs, nowMs + 1);
     see({ ms: nowMs - recording.startedMs, rollout: judgement.rollout });
   };

@@ -1,0 +1,72 @@
+import { pause } from "../../clock/pause.ts";
+import type { LiveStatus } from "../../core/history/queries/live-status.ts";
+import { type HistoryLags, markSettlingTargets } from "../../core/history/queries/settling.ts";
+import type { RolloutHistory } from "../../core/history/rollout-history.ts";
+import { listCheckins, listFleetCounts } from "../../kubernetes/read-live-status.ts";
+import { type WriterStatus, checkHistoryWriters } from "../history-writers.ts";
+import type { BoardReadOptions } from "./history-watcher.ts";
+
+/** An answer is kept for ten times as long as it took, within these bounds, so that open pages do not load the API server. */
+const ttlMs = { min: 3_000, max: 30_000 };
+/** A view waits this long for newer counts. It then shows the former ones, unless they are too old to be called present. */
+const refreshWaitMs = 500;
+const ageMaxMs = 40_000;
+
+interface FleetStatus extends Pick<LiveStatus, "counts"> {
+  /** See `listCheckins`. */
+  readonly checkins: ReadonlyMap<string, number>;
+}
+
+/** Fleet's counts, its check-ins and the Leases of `run`. They are read only while a page asks, and shared by all pages. */
+export class LiveStatusCache {
+  readonly #options: BoardReadOptions;
+  #cached: (FleetStatus & { readonly readMs: number }) | null = null;
+  #refresh = { done: Promise.resolve(), untilMs: 0 };
+  #writers: { readonly result: Promise<WriterStatus>; readonly untilMs: number } | null = null;
+  #lags: HistoryLags = new Map();
+
+  constructor(options: BoardReadOptions) {
+    this.#options = options;
+  }
+
+  /** Never rejects. */
+  async getFleetStatus(): Promise<FleetStatus> {
+    const { clock } = this.#options;
+    if (this.#refresh.untilMs <= clock.now()) this.#refresh = { done: this.#fetchFleetStatus(), untilMs: Infinity };
+    const cleanup = new AbortController();
+    await Promise.race([this.#refresh.done, pause({ clock, ms: refreshWaitMs, signal: cleanup.signal })]).finally(() =>
+      cleanup.abort(),
+    );
+    const isFresh = this.#cached !== null && clock.now() - this.#cached.readMs < ageMaxMs;
+    return (isFresh && this.#cached) || { counts: new Map(), checkins: new Map() };
+  }
+
+  /** Never rejects. */
+  getWriters(histories: readonly RolloutHistory[]): Promise<WriterStatus> {
+    const { client, clock, signal } = this.#options;
+    const now = clock.now();
+    if (this.#writers === null || this.#writers.untilMs <= now)
+      this.#writers = { result: checkHistoryWriters(histories, { client, now, signal }), untilMs: now + ttlMs.min };
+    return this.#writers.result;
+  }
+
+  /** The board has seen when a commit came, which Fleet does not say after a poll. */
+  applySettling(read: LiveStatus, histories: readonly RolloutHistory[]): LiveStatus {
+    const { present, lags } = markSettlingTargets(read, { histories, now: this.#options.clock.now(), before: this.#lags });
+    this.#lags = lags;
+    return present;
+  }
+
+  async #fetchFleetStatus(): Promise<void> {
+    const { client, clock, namespace, signal } = this.#options;
+    const readMs = clock.now();
+    const [counts, checkins] = await Promise.all([
+      listFleetCounts(client, namespace, signal),
+      listCheckins(client, namespace, signal),
+    ]);
+    // A reader without the right would otherwise fill the audit log with refusals.
+    const wantedMs = counts.size === 0 ? ttlMs.max : 10 * (clock.now() - readMs);
+    this.#refresh.untilMs = clock.now() + Math.min(ttlMs.max, Math.max(ttlMs.min, wantedMs));
+    this.#cached = { counts, checkins, readMs };
+  }
+}

@@ -1,0 +1,12 @@
+import type { ShownRequest } from "../dry-run-io.ts";
+import { formatTestTitle, type TestMessage } from "./test-message.ts";
+
+/** As a block of an `.http` file. `comments` are whole lines. */
+export function formatRequestBlock(
+  { method, url, headers, body, isFollowUp }: ShownRequest,
+  test: TestMessage,
+  comments = "",
+): string {
+  const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\n`);
+  return `### ${formatTestTitle(test)}${isFollowUp === true ? ", follow-up" : ""}\n${comments}${method} ${url}\n${lines.join("")}\n${body}${body === "" ? "" : "\n"}\n`;
+}

@@ -1,0 +1,44 @@
+import { buildFilterData } from "../../core/message/event-document.ts";
+import { findClosestMatch } from "../../core/text/suggest.ts";
+import type { Settings } from "../../settings/settings.ts";
+import type { TestMessage } from "./test-message.ts";
+import { listRuleNotifications } from "../../core/notification/rule.ts";
+
+const getAppName = ({ message }: TestMessage) => buildFilterData(message).app.name;
+
+/** The flags that choose among the trials, each with the name that it is compared with. */
+const selectorFlags = [
+  {
+    what: "Notification",
+    setting: "notificationName",
+    nameOf: (it: TestMessage) => listRuleNotifications(it.rule).at(-1)?.name ?? "",
+  },
+  { what: "destination", setting: "destination", nameOf: (it: TestMessage) => it.rule.destination },
+  { what: "app", setting: "sampleApp", nameOf: getAppName },
+  { what: "stage", setting: "sampleStage", nameOf: (it: TestMessage) => buildFilterData(it.message).stage },
+] as const;
+
+/** The trials that the flags ask for, or the error if a flag matches nothing. */
+export function selectTestMessages(all: readonly TestMessage[], settings: Settings): readonly TestMessage[] | string {
+  let tests = all;
+  for (const { what, setting, nameOf } of selectorFlags) {
+    const name = settings[setting];
+    if (name === "") continue;
+    const names = distinct(tests.map(nameOf));
+    if (!names.includes(name)) return describeUnknown({ what, name, names });
+    tests = tests.filter((it) => nameOf(it) === name);
+  }
+  // One command must not post a message for each of a hundred apps.
+  const apps = distinct(tests.map(getAppName));
+  return apps.length > 1 ? `the GitRepo has several apps. Select one with --app: ${apps.join(", ")}.` : tests;
+}
+
+function distinct(names: readonly string[]): readonly string[] {
+  return [...new Set(names)].filter((it) => it !== "");
+}
+
+function describeUnknown({ what, name, names }: { what: string; name: string; names: readonly string[] }): string {
+  const suggestion = findClosestMatch(name, names);
+  const remedy = suggestion === null ? `Available: ${names.join(", ") || "none"}.` : `Did you mean ${suggestion}?`;
+  return `unknown ${what} ${JSON.stringify(name)}. ${remedy}`;
+}

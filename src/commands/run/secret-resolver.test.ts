@@ -1,0 +1,58 @@
+import { expect, test } from "vitest";
+import { useSimulatedCluster, write } from "../../../test/support/kubernetes/simulated-cluster.ts";
+import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
+import { SecretReader } from "../../kubernetes/secret-reader.ts";
+import { SecretMissingError } from "../../secrets/secret-missing-error.ts";
+import { createSecretResolver } from "./secret-resolver.ts";
+
+const cluster = useSimulatedCluster();
+
+/** The error for each name, with the name left out. */
+async function errorsIn(namespace: string, isCredential = false): Promise<readonly string[]> {
+  const { client, objects } = cluster();
+  write(objects, kinds.namespace, { metadata: { name: namespace } });
+  write(objects, kinds.secret, { metadata: { namespace, name: "unlabelled" }, data: { url: "" } });
+  write(objects, kinds.secret, { metadata: { namespace, name: "release" }, type: "helm.sh/release.v1" });
+  write(objects, kinds.secret, { metadata: { namespace, name: "offered", labels: { "signalman.dev/secret": "true" } } });
+  const policy = { requiresLabel: true, isKubeconfig: async () => false };
+  const secret = createSecretResolver(
+    new SecretReader({ client, policy, signal: new AbortController().signal }),
+    "signalman",
+    () => isCredential,
+  );
+  const errorOf = (name: string) =>
+    secret({ namespace, name, key: "url" }).then(String, (error: Error) => error.message.replaceAll(name, "NAME"));
+  return await Promise.all(["absent", "unlabelled", "release", "offered"].map(errorOf));
+}
+
+test("a tenant cannot tell a Secret that it may not use from one that does not exist", async () => {
+  const [absent, unlabelled, reserved, offered] = await errorsIn("team-a");
+  expect(absent).toContain("does not exist, or is not labeled for use by Signalman");
+  expect([unlabelled, reserved]).toEqual([absent, absent]);
+  expect(offered).toContain('has no key "url"');
+});
+
+test.each(["fleet-default", "signalman"])("in %s, each fault has its own words", async (namespace) => {
+  expect(new Set(await errorsIn(namespace)).size).toBe(4);
+});
+
+test.each(["fleet-default", "team-a"])("in %s, the error never advises labelling a GitRepo's credentials", async (namespace) => {
+  const [absent, unlabelled, reserved] = await errorsIn(namespace, true);
+  expect(unlabelled).toContain("contains the credentials of a GitRepo or HelmOp");
+  expect(unlabelled).not.toContain("kubectl");
+  expect([absent, reserved]).toEqual([unlabelled, unlabelled]);
+});
+
+test("a Secret out of Signalman's reach is missing too, so that its messages wait for the check that sees the repair", async () => {
+  const { client, api } = cluster();
+  api.faults.add({ fault: { kind: "status", code: 403, reason: "Forbidden", message: "no" } });
+  const policy = { requiresLabel: true, isKubeconfig: async () => false };
+  const secret = createSecretResolver(
+    new SecretReader({ client, policy, signal: new AbortController().signal }),
+    "signalman",
+    () => false,
+  );
+  const error: unknown = await secret({ namespace: "fleet-local", name: "pager", key: "key" }).catch((it: unknown) => it);
+  expect(error).toBeInstanceOf(SecretMissingError);
+  expect(String(error)).toMatch(/Grant "get" on it.* add fleet-local to secrets\.namespaces/);
+});

@@ -1,0 +1,41 @@
+import { isPlatformNamespace } from "../../core/fleet/platform-namespace.ts";
+import type { SecretReference } from "../../core/notification/rule.ts";
+import { buildShellCommand } from "../../core/text/shell-command.ts";
+import { hasStatus } from "../../kubernetes/kubernetes-error.ts";
+import type { SecretReader } from "../../kubernetes/secret-reader.ts";
+import { type SecretProblem, SecretMissingError, createForbiddenFinding } from "../../secrets/secret-missing-error.ts";
+import { buildSecretLabelArgs } from "../../secrets/secret-policy.ts";
+
+/** The faults that would tell a tenant whether a Secret exists which it may not use, and what that Secret holds. */
+const revealingProblems: ReadonlySet<SecretProblem> = new Set(["absent", "unlabelled", "reserved"]);
+
+/**
+ * Reads Secrets with Signalman's own account, for errors that the author of a Notification reads. That author needs no right to
+ * read Secrets. So in a tenant's namespace, a Secret that may not be used has the same error as one that does not exist.
+ */
+export function createSecretResolver(
+  reader: Pick<SecretReader, "read">,
+  ownNamespace: string,
+  isFleetCredential: (reference: SecretReference) => boolean,
+): (reference: SecretReference) => Promise<string> {
+  return async (reference) => {
+    const { namespace, key } = reference;
+    try {
+      return await reader.read(reference);
+    } catch (error) {
+      if (hasStatus(error, 403)) throw new SecretMissingError(reference, createForbiddenFinding(namespace));
+      if (!(error instanceof SecretMissingError) || !revealingProblems.has(error.finding.problem)) throw error;
+      if (isFleetCredential(reference)) {
+        const text = "contains the credentials of a GitRepo or HelmOp. Use a dedicated Secret for this destination";
+        throw new SecretMissingError(reference, { problem: "reserved", text });
+      }
+      if (isPlatformNamespace(namespace) || namespace === ownNamespace) throw error;
+      const labelCommand = buildShellCommand(["kubectl", ...buildSecretLabelArgs(reference)]);
+      const remedy = `Create a Secret for this destination with the key "${key}". Then run: ${labelCommand}`;
+      throw new SecretMissingError(reference, {
+        problem: "absent",
+        text: `does not exist, or is not labeled for use by Signalman. ${remedy}`,
+      });
+    }
+  };
+}

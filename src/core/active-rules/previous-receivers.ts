@@ -1,0 +1,175 @@
+import { escalationsMax } from "../app/extent.ts";
+import { findAlertSuccessor, transferReceivers } from "../delivery/sending/alert-resolves.ts";
+import type { HeadMessage } from "../delivery/sending/joining.ts";
+import {
+  type AlertedReceiver,
+  clearAlertedReceivers,
+  isResolveMessage,
+  getReceiverLevelsKey,
+  addAlertedReceiver,
+  getAlertedReceiverKey,
+  buildAlertedReceiver,
+} from "../delivery/stream/alerted-receivers.ts";
+import { setOrphanRule, attachRule } from "../delivery/stream/attachment.ts";
+import { toAlertCleanupIdentity, isAlertCleanupStream } from "../delivery/stream/cleanup-identity.ts";
+import { markOrphaned } from "../delivery/stream/orphan-state.ts";
+import { appendMessage } from "../delivery/stream/queue.ts";
+import { type DeliveryState, addStream, markUnsaved } from "../delivery/stream/state.ts";
+import { type StreamState, newStream, toStreamKey } from "../delivery/stream/stream.ts";
+import { adoptThread } from "../delivery/stream/thread.ts";
+import { isWebhook } from "../destination/kinds.ts";
+import { isPager, isSameReceiver } from "../destination/receiver.ts";
+import { isSameValue } from "../fleet/same-record.ts";
+import type { Message } from "../message/message.ts";
+import { isFailureMessage } from "../message/webhook/webhook-thread.ts";
+import type { Rule } from "../notification/rule.ts";
+import type { CoreEffect } from "../state/core-effect.ts";
+import type { CoreState } from "../state/core-state.ts";
+import { describeReceiver, rebuildPreviousRule, withSecretsHash } from "../state/previous-rule.ts";
+import { listNeededSecrets } from "../state/secret-needs.ts";
+
+// An edit, or a label of a GitRepo or a cluster, can give a stream another receiver while an alert is open. The former receiver
+// would then wait for ever. So a stream remembers who got its failure, and each former receiver gets a copy of the end. The copy
+// has a cleanup stream of its own, so that neither receiver can delay the other.
+
+/** Remembers the receiver of a failure that has arrived, or may have, until its end has. `effects` are those of a send's outcome. */
+export function recordAlertedReceivers(state: CoreState, effects: readonly CoreEffect[], now: number): void {
+  for (const note of effects.flatMap((it) => (it.kind === "note" ? it.note : []))) {
+    if (note.kind !== "delivered" && note.kind !== "unknown") continue;
+    const stream = state.delivery.streams.get(note.stream);
+    if (stream === undefined) continue;
+    if (isResolveMessage(note.message)) {
+      // An alert with several keys has as many ends in a row.
+      if (note.kind === "delivered" && !isResolveMessage(stream.queue[0])) clearAlertedReceivers(stream);
+    } else if (isFailureMessage(note.message)) {
+      recordReceiver(
+        state.delivery,
+        { stream, rule: note.rule, secretsHash: note.kind === "delivered" ? note.secretsHash : undefined },
+        now,
+      );
+      // The stream has lost its rule while the failure was in flight.
+      if (stream.orphanedFor === "unreported") state.checksAllForOrphans = true;
+    }
+  }
+}
+
+/** Copies each end that is being sent, for the former receivers of its stream. */
+export function resolvePreviousAlerts(state: CoreState, effects: readonly CoreEffect[], now: number): void {
+  for (const { stream: key, message, rule } of effects.flatMap((it) => (it.kind === "send" ? (it.send.parts ?? it.send) : []))) {
+    const stream = state.delivery.streams.get(key);
+    if (stream?.alerted !== undefined && isResolveMessage(message) && !isAlertCleanupStream(stream.identity))
+      copyResolves(state, { stream, rule, message }, now);
+  }
+}
+
+/**
+ * 0.4.0 did not store who got a failure, and 0.5.0 stored only the overrides. So before a Notification changes, its present
+ * receivers complete these records.
+ */
+export function backfillAlertedReceivers({ delivery }: CoreState, now: number): void {
+  for (const stream of delivery.streams.values()) {
+    const { rule, identity, alerted, hasOpenFailure, acknowledged, queue, sequence } = stream;
+    const isOpen = sequence > 0 && queue.length === 0 && (hasOpenFailure || acknowledged?.event === "ClusterOffline");
+    if (!isOpen || rule === null || rule.isPrevious === true) continue;
+    const current = buildAlertedReceiver(rule, identity);
+    const isIncomplete = (it: AlertedReceiver) =>
+      (it.pager ?? it.isMessageOnly ?? it.target) === undefined && isSameValue(it.overrides, current.overrides);
+    if (alerted !== undefined && (current.pager === undefined || !alerted.some(isIncomplete))) continue;
+    clearAlertedReceivers(
+      stream,
+      alerted?.filter((it) => !isIncomplete(it)),
+    );
+    recordReceiver(delivery, { stream, rule }, now);
+  }
+}
+
+/** Gives a cleanup stream its rule after a restart, or after the default has changed. */
+export function restoreCleanupRule(state: CoreState, cleanup: StreamState): void {
+  const [receiver] = cleanup.alerted ?? [];
+  if (receiver !== undefined) setOrphanRule(cleanup, rebuildPreviousRule(state, cleanup, receiver) ?? null);
+}
+
+interface SentFailure extends Pick<HeadMessage, "stream" | "rule"> {
+  readonly secretsHash?: string | undefined;
+}
+
+function recordReceiver(delivery: DeliveryState, { stream, rule, secretsHash }: SentFailure, now: number): void {
+  // A failed status stays true of its commit, so it waits for no end.
+  if (!isWebhook(rule.config) || rule.config.perCommit === true) return;
+  addAlertedReceiver(stream, describeReceiver(stream, rule, secretsHash));
+  markUnsaved(delivery, stream, { isUrgent: false, now });
+}
+
+/** The present receiver stays in `alerted` until it has the end, because it can be replaced before a retry. */
+function copyResolves(state: CoreState, part: HeadMessage, now: number): void {
+  const { stream, rule } = part;
+  const currentLevels = getReceiverLevelsKey(buildAlertedReceiver(rule, stream.identity));
+  const [kept, served]: [AlertedReceiver[], Rule[]] = [[], []];
+  for (const receiver of stream.alerted ?? []) {
+    const isEdited = getReceiverLevelsKey(receiver) === currentLevels;
+    const previous = isEdited && receiver.isMessageOnly === true ? rule : rebuildPreviousRule(state, stream, receiver);
+    if (previous === undefined || isSameReceiver(previous.config, rule.config)) kept.push(receiver);
+    else if (!served.some((it) => isSameReceiver(it.config, previous.config))) {
+      served.push(previous);
+      // No hash is "", so values that are not known count as changed.
+      const secretsHash = isEdited && hasMovedSecret(previous, rule) ? (receiver.secretsHash ?? "") : undefined;
+      enqueueCopies(state.delivery, { ...part, rule: { ...previous, secretsHash }, receiver }, now);
+    }
+  }
+  clearAlertedReceivers(stream, kept);
+}
+
+/** True if the destination has got another URL and kept a Secret, which may hold the new receiver's token by now. */
+function hasMovedSecret({ config: previous }: Rule, { config: current }: Rule): boolean {
+  if (
+    !isWebhook(previous) ||
+    !isWebhook(current) ||
+    isSameValue(previous.urlSecret ?? previous.url, current.urlSecret ?? current.url)
+  )
+    return false;
+  const listCredentials = (webhook: typeof previous) => listNeededSecrets({ key: "", webhook: { ...webhook, urlSecret: null } });
+  return listCredentials(previous).some((one) => listCredentials(current).some((other) => isSameValue(one, other)));
+}
+
+interface ResolveCopy extends HeadMessage {
+  readonly receiver: AlertedReceiver;
+}
+
+function enqueueCopies(state: DeliveryState, copy: ResolveCopy, now: number): void {
+  const { stream, rule, receiver } = copy;
+  const firstOther = stream.queue.findIndex((it) => !isResolveMessage(it));
+  for (const resolve of stream.queue.slice(0, firstOther === -1 ? 1 + escalationsMax : firstOther)) {
+    // A chat gets each end. A pager that was replaced by it still waits for the last member of a shared alert.
+    const successor = isPager(rule.config) ? findAlertSuccessor(state, { stream, message: resolve }) : undefined;
+    const event = selectResolveEvent(rule, resolve);
+    if (successor !== undefined) transferReceivers(state, { receivers: [receiver], successor }, now);
+    if (successor !== undefined || event === undefined) continue;
+    const cleanup = openCleanupStream(state, copy, now);
+    // The copy keeps its sequence number, which follows that of the failure.
+    appendMessage(cleanup, { ...resolve, event, id: "" });
+    state.active.add(cleanup);
+    markUnsaved(state, cleanup, { isUrgent: true, now });
+  }
+}
+
+/** If a new version ends the failure, a receiver that asks only for recoveries gets AppRecovered. */
+function selectResolveEvent({ events }: Rule, { event }: Message): Message["event"] | undefined {
+  const isFix = event === "AppDeployed" || event === "AppRolledBack";
+  return [event, ...(isFix ? (["AppRecovered"] as const) : [])].find((it) => events.has(it));
+}
+
+function openCleanupStream(state: DeliveryState, { stream, rule, receiver }: ResolveCopy, now: number): StreamState {
+  const delivery = state.deliveryByStream.get(stream.key);
+  if (delivery === undefined) throw new Error(`stream ${stream.key} is not in any Delivery`);
+  const identity = toAlertCleanupIdentity(stream.identity, getAlertedReceiverKey(receiver));
+  const existing = state.streams.get(toStreamKey(identity));
+  const cleanup = existing ?? newStream(identity);
+  // Both streams are in one Delivery, so the write that forgets the receiver also stores its copy.
+  if (existing === undefined) addStream(state, cleanup, delivery);
+  attachRule(cleanup, rule);
+  addAlertedReceiver(cleanup, withSecretsHash(receiver, rule.secretsHash));
+  adoptThread(cleanup, { thread: receiver.thread ?? null });
+  // A vacant stream sends its queue, and is then forgotten.
+  markOrphaned(cleanup, "vacant", now);
+  return cleanup;
+}

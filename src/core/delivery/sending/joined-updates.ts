@@ -1,0 +1,88 @@
+import { buildAlertKey } from "../../message/app-update.ts";
+import type { Message, SharedUpdate } from "../../message/message.ts";
+import { setSharedAlert, siblingNames } from "../stream/siblings.ts";
+import type { DeliveryState } from "../stream/state.ts";
+import type { StreamState } from "../stream/stream.ts";
+import { type HeadMessage, type SendAction, computeReceiverKey, computeRouteKey } from "./joining.ts";
+
+// News about clusters and repositories is joined like that about apps (joining.ts). Each cluster and each GitRepo keeps its own
+// stream, and those whose trouble began together share an alert, also in a chat.
+
+/** What a trouble has in common with its siblings. */
+export interface JoinCriteria {
+  readonly facts: readonly string[];
+  readonly sinceMs: number;
+  /** Trouble that began further apart is another one, and so is heard although the first has not ended. */
+  readonly windowMs: number;
+}
+
+/** Lets the stream join or open the alert of a trouble, for the message that begins it. */
+export function joinSharedAlert(
+  state: DeliveryState,
+  pending: HeadMessage,
+  { facts, sinceMs, windowMs }: JoinCriteria,
+): SharedUpdate {
+  const { stream, rule, message } = pending;
+  const { identity } = stream;
+  const origin = computeReceiverKey(rule, identity.gitRepoNamespace, [
+    message.event,
+    facts,
+    computeRouteKey(pending),
+    rule.installation,
+  ]);
+  const isInWindow = ({ sharedAlert }: StreamState) => Math.abs((sharedAlert?.sinceMs ?? Infinity) - sinceMs) <= windowMs;
+  const key = buildAlertKey(identity, `${identity.subject}+${Math.floor(message.createdMs / 1_000)}`);
+  const opened = {
+    key,
+    id: computeReceiverKey(rule, identity.gitRepoNamespace, [key]),
+    origin,
+    sinceMs,
+    openedMs: message.createdMs,
+  };
+  const alert = stream.sharedAlert ?? state.siblings.find(siblingNames.alerting(origin), isInWindow)?.sharedAlert ?? opened;
+  setSharedAlert(stream, alert);
+  return { cause: alert.id, alertKey: alert.key };
+}
+
+/** Takes the stream out of its alert, for a message that begins no trouble. */
+export function leaveSharedAlert({ stream, rule, message }: HeadMessage): SharedUpdate {
+  const { sharedAlert, identity } = stream;
+  setSharedAlert(stream, undefined);
+  if (sharedAlert !== undefined) return { cause: sharedAlert.id, alertKey: sharedAlert.key };
+  return { cause: computeReceiverKey(rule, identity.gitRepoNamespace, [message.event, message.gitRepo.repo]) };
+}
+
+/** The longest wait for siblings that are being stored. */
+const storingWaitMaxMs = 11_000;
+/** The GitRepos of a repository notice its trouble within a poll, and a script deletes several clusters within this time. */
+const gatherMs = 20_000;
+/** Agents that come back together check in within this time. */
+const reconnectWindowMs = 58_000;
+
+/** Whether a stored message waits for its siblings. `isAlmostReady` is true for a stream whose message can soon be sent. */
+export function decideSharedUpdateAction(
+  state: DeliveryState,
+  { stream, message, isAlmostReady }: HeadMessage & { readonly isAlmostReady: (sibling: StreamState) => boolean },
+  now: number,
+): SendAction {
+  const { event, cluster, sharedUpdate, createdMs } = message;
+  const hasSibling = (test: (sibling: StreamState) => boolean) =>
+    state.siblings.has(siblingNames.holding(sharedUpdate?.cause ?? ""), (it) => it !== stream && test(it));
+  if (cluster === undefined && message.rollout.failure !== null) {
+    const hasReported = (it: StreamState) => it.acknowledged?.event === event && it.sharedAlert?.id === sharedUpdate?.cause;
+    if (hasSibling(hasReported)) return "leave";
+    if (hasSibling((it) => state.inFlight.has(it.key))) return "wait";
+  }
+  if (stream.head.sentMs > 0 || stream.queue.length > 1) return "send";
+  const waitMs = getSiblingWaitMs(message, { hasOpenSibling: () => hasSibling((it) => it.sharedAlert !== undefined) });
+  return now < createdMs + waitMs || (now < createdMs + waitMs + storingWaitMaxMs && hasSibling(isAlmostReady)) ? "wait" : "send";
+}
+
+/** Clusters that go silent together are found in one pass, so that news needs no wait. */
+function getSiblingWaitMs(
+  { event, rollout, endsFailure }: Message,
+  { hasOpenSibling }: { hasOpenSibling: () => boolean },
+): number {
+  if (event === "ClusterOnline") return endsFailure === true && hasOpenSibling() ? reconnectWindowMs : 0;
+  return rollout.failure !== null || event === "ClusterRemoved" ? gatherMs : 0;
+}

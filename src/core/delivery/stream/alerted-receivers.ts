@@ -1,0 +1,96 @@
+import { isPager } from "../../destination/receiver.ts";
+import { toShortHash } from "../../fleet/short-hash.ts";
+import type { Message } from "../../message/message.ts";
+import type { WebhookThread } from "../../message/webhook/webhook-thread.ts";
+import { isPlatformNamespace } from "../../notification/resolving/repository-policy.ts";
+import { type Rule, getRuleAuthor } from "../../notification/rule.ts";
+import { type Change, changeStream } from "./change.ts";
+import type { StreamQueue } from "./queue.ts";
+
+/** The room that a full queue leaves for these records in a Delivery. Beyond it, a further receiver is not remembered. */
+const alertedBytesMax = 16_384;
+
+/**
+ * A webhook's receiver, as the way to make its rule again after the configuration has changed (core/state/previous-rule.ts). All
+ * written fields are checked again before they are used.
+ */
+export interface AlertedReceiver {
+  /** What each override wrote for the destination, the highest level first. */
+  readonly overrides: readonly { readonly name: string; readonly written: { readonly webhook?: unknown } }[];
+  /** Set if the first override has added the destination, so no default lies above it. */
+  readonly isAdded?: true | undefined;
+  /** Set for a cluster, whose stream has no target of its own. */
+  readonly target?: string | undefined;
+  /** `Rule.pager`. It is left out for a ClusterNotification in a tenant's namespace, because a tenant may read its Deliveries. */
+  readonly pager?: object | undefined;
+  /** With `pager`: the hash of the secret values that it has got. A cleanup stream has it only for `Rule.secretsHash`. */
+  readonly secretsHash?: string | undefined;
+  /** Set if the receiver is no pager, so that nobody was paged there. */
+  readonly isMessageOnly?: true | undefined;
+  readonly thread?: WebhookThread | undefined;
+}
+
+export interface AlertedReceivers {
+  /**
+   * The receivers that may have a failure, and have not got its end or a copy of it. No two have the same
+   * `getAlertedReceiverKey`.
+   */
+  readonly alerted?: readonly AlertedReceiver[] | undefined;
+}
+
+const change: Change<AlertedReceivers> = changeStream;
+
+export function buildAlertedReceiver(
+  rule: Rule,
+  { gitRepoNamespace, gitRepoName }: Readonly<Record<"gitRepoNamespace" | "gitRepoName", string>>,
+): AlertedReceiver {
+  const isAdded = getRuleAuthor(rule).name !== rule.notification.name;
+  const writers = (rule.levels ?? []).flatMap(({ notification: { name }, configured }) =>
+    configured ? { name, written: configured } : [],
+  );
+  const mayStore = rule.notification.kind === "Notification" || isPlatformNamespace(gitRepoNamespace);
+  return {
+    ...(isAdded ? { overrides: writers, isAdded } : { overrides: writers.slice(1) }),
+    ...(gitRepoName === "" && { target: rule.target }),
+    ...(rule.pager === undefined ? { isMessageOnly: true } : mayStore && { pager: rule.pager }),
+  };
+}
+
+/** The overrides and the target that have made the request. They stay the same if one of them is edited. */
+export function getReceiverLevelsKey({ overrides, target }: AlertedReceiver): string {
+  const names = overrides.flatMap((it) => (it.written.webhook === undefined ? [] : it.name)).join(",");
+  return target ? `${names}/${target}` : names;
+}
+
+/** Only a pager gets another key by an edit. A chat or a program has no alert to resolve, so its former address gets nothing. */
+export function getAlertedReceiverKey(receiver: AlertedReceiver): string {
+  return getReceiverLevelsKey(receiver) + (receiver.pager === undefined ? "" : `#${toShortHash(JSON.stringify(receiver.pager))}`);
+}
+
+export function addAlertedReceiver(stream: AlertedReceivers, receiver: AlertedReceiver): void {
+  const alerted = [
+    ...(stream.alerted ?? []).filter((it) => getAlertedReceiverKey(it) !== getAlertedReceiverKey(receiver)),
+    receiver,
+  ];
+  if (Buffer.byteLength(JSON.stringify(alerted)) <= alertedBytesMax) change(stream, { alerted });
+}
+
+/** Forgets all receivers but those in `kept`. */
+export function clearAlertedReceivers(stream: AlertedReceivers, kept: readonly AlertedReceiver[] = []): void {
+  if (stream.alerted !== undefined) change(stream, { alerted: kept.length === 0 ? undefined : kept });
+}
+
+/** True if the message ends a failure, or a cluster's silence. */
+export function isResolveMessage(message: Message | undefined): boolean {
+  return message?.endsFailure === true || message?.event === "ClusterOnline" || message?.event === "ClusterRemoved";
+}
+
+/** True if a pager may have an alert of the stream open. */
+export function hasPaged({ alerted = [] }: AlertedReceivers): boolean {
+  return alerted.some((it) => it.isMessageOnly !== true);
+}
+
+/** True if the destination has become a pager since the stream's failure was sent, so that the failure has paged nobody. */
+export function needsToPage(stream: AlertedReceivers & StreamQueue, { config }: Rule): boolean {
+  return stream.alerted !== undefined && stream.queue.length === 0 && !hasPaged(stream) && isPager(config);
+}

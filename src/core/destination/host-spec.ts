@@ -1,0 +1,52 @@
+import type { z } from "zod";
+import type { SecretRefSpec } from "../fields/secret-reference.ts";
+import { type HostName, hostNames, hosts } from "./hosts.ts";
+import type { HostConfig, HostKindName, hostKinds } from "./kinds.ts";
+
+/** The fields that say where a host is, and who writes to it. */
+export interface AccountSpec {
+  readonly apiUrl?: string | undefined;
+  readonly sshHost?: string | undefined;
+  readonly auth?:
+    | { readonly tokenSecretRef?: SecretRefSpec | undefined; readonly appSecretRef?: Omit<SecretRefSpec, "key"> | undefined }
+    | undefined;
+  readonly tls?: { readonly caSecretRef: SecretRefSpec } | undefined;
+}
+
+/** A host's field of a destination, as it is written: exactly one kind, once everything is checked. */
+export type HostSpec = AccountSpec & {
+  readonly [Name in HostKindName]?: z.output<(typeof hostKinds)[Name]["schema"]> | undefined;
+};
+
+export type HostSpecs = { readonly [Name in HostName]?: HostSpec | undefined };
+
+export interface ConfiguredHost {
+  readonly name: HostName;
+  readonly spec: HostSpec;
+  /** The field that names the kind; null if there is none. */
+  readonly kind: HostKindName | null;
+}
+
+/** The host that a destination names; null if it names none. */
+export function findConfiguredHost(destination: HostSpecs): ConfiguredHost | null {
+  for (const name of hostNames) {
+    const spec = destination[name];
+    if (spec === undefined) continue;
+    const fields = Object.keys(hosts[name].kinds) as readonly HostKindName[];
+    return { name, spec, kind: fields.find((it) => spec[it] !== undefined) ?? null };
+  }
+  return null;
+}
+
+/** The configuration of the kind that is written. Throws if none is: the schema asks for one. */
+export function buildHostConfig(destination: HostSpecs): HostConfig {
+  const host = findConfiguredHost(destination);
+  const config = host?.kind && hosts[host.name].kinds[host.kind]?.config(host.spec[host.kind] as never);
+  if (!config) throw new Error("a destination without a kind came through the schema");
+  return config;
+}
+
+/** The field under a host that gives this configuration. */
+export function getKindField(host: HostName, { type }: HostConfig): string {
+  return Object.entries(hosts[host].kinds).find(([, kind]) => kind.config({} as never).type === type)?.[0] ?? type;
+}

@@ -1,0 +1,104 @@
+import { type ErrorText, noError } from "./errors/read-error.ts";
+import type { BundleDeploymentRecord, BundleRecord, GitRepoRecord } from "./record.ts";
+
+// Fleet brings a Bundle that was deleted by hand back only with its next Job, and no object shows that git still wants it. So
+// Signalman keeps stand-ins: the Bundle as it was, and BundleDeployments that lack their resources. Every verdict then treats
+// the app like one whose workload was deleted.
+
+/** What is remembered of a Bundle that was deleted by hand. */
+export interface DeletedBundle {
+  readonly bundle: BundleTombstone;
+  readonly deployments: readonly DeploymentTombstone[];
+  readonly deletionMs: number;
+}
+
+type DerivedField = "kind" | "namespace" | "gitRepoName" | "shard" | "deleting" | "observedGeneration" | "desiredReady";
+export type BundleTombstone = Omit<BundleRecord, DerivedField | "paused" | "heldBack" | "correctsDrift" | "ready">;
+
+export type DeploymentTombstone = Pick<
+  BundleDeploymentRecord,
+  "uid" | "namespace" | "clusterNamespace" | "clusterName" | "deploymentId" | "variant" | "chartVersion" | "keepsResources"
+>;
+
+const remedy = "To restore it, use Force Update or push a commit";
+const texts = {
+  uninstalled: `its Bundle was deleted, although it is still in git. ${remedy}` as ErrorText,
+  kept: `its Bundle was deleted, and Fleet no longer manages its resources. ${remedy}` as ErrorText,
+};
+
+const trueCondition = { status: "True", reason: "", message: noError };
+
+/** The records that stand for a deleted Bundle and its BundleDeployments. They have the uids of the deleted objects. */
+export function buildTombstoneRecords(
+  deleted: DeletedBundle,
+  gitRepo: GitRepoRecord,
+): readonly (BundleRecord | BundleDeploymentRecord)[] {
+  const { bundle: tombstone, deployments } = deleted;
+  const bundle: BundleRecord = {
+    ...tombstone,
+    kind: "Bundle",
+    namespace: gitRepo.namespace,
+    gitRepoName: gitRepo.name,
+    shard: gitRepo.shard,
+    isTombstone: true,
+    deleting: false,
+    observedGeneration: tombstone.generation,
+    paused: false,
+    heldBack: null,
+    desiredReady: deployments.length,
+    correctsDrift: false,
+    ready: null,
+  };
+  return [bundle, ...deployments.map((it) => buildDeploymentRecord(it, { bundle, reportedMs: deleted.deletionMs }))];
+}
+
+function buildDeploymentRecord(
+  tombstone: DeploymentTombstone,
+  { bundle, reportedMs }: { bundle: BundleRecord; reportedMs: number },
+): BundleDeploymentRecord {
+  const keepsResources = (tombstone.keepsResources ?? bundle.keepsResources) === true;
+  return {
+    ...tombstone,
+    kind: "BundleDeployment",
+    name: bundle.name,
+    gitRepoName: bundle.gitRepoName,
+    bundleNamespace: bundle.namespace,
+    bundleName: bundle.name,
+    shard: bundle.shard,
+    commit: bundle.commit,
+    contentName: "",
+    contentIsManifest: false,
+    deleting: false,
+    stagedDeploymentId: tombstone.deploymentId,
+    appliedDeploymentId: tombstone.deploymentId,
+    helmRevision: 0,
+    paused: false,
+    offSchedule: false,
+    waitingForValues: false,
+    isReady: true,
+    nonModified: false,
+    deployed: trueCondition,
+    installed: trueCondition,
+    monitored: trueCondition,
+    ready: null,
+    reportedMs,
+    resourceMessage: keepsResources ? texts.kept : texts.uninstalled,
+    resourceError: false,
+    ...(!keepsResources && { hasMissingResource: true, hasOutage: true }),
+  };
+}
+
+/** Keeps only what a stand-in needs. The record's other fields would outlive the errors that they describe. */
+export function toDeploymentTombstone(deployment: DeploymentTombstone): DeploymentTombstone {
+  const { uid, namespace, clusterNamespace, clusterName, deploymentId, variant, chartVersion, keepsResources } = deployment;
+  return {
+    uid,
+    namespace,
+    clusterNamespace,
+    clusterName,
+    deploymentId,
+    ...(variant !== undefined && { variant }),
+    ...(chartVersion !== undefined && { chartVersion }),
+    ...(keepsResources && { keepsResources }),
+  };
+}

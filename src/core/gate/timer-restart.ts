@@ -1,0 +1,25 @@
+import { z } from "zod";
+import type { GateObservation } from "./observation.ts";
+import { describeGateProblem } from "./problem-text.ts";
+
+/** Why the healthy time of a deployed commit has started again. */
+export const timerRestartSchema = z.object({
+  commit: z.string(),
+  /** The text of the status. */
+  description: z.string(),
+  /** True if resources were not ready, and nothing else was wrong. */
+  wasDip: z.boolean(),
+  /** How often the time has started again. A crash loop counts once. */
+  count: z.number(),
+});
+export type TimerRestart = Readonly<z.infer<typeof timerRestartSchema>>;
+
+export function recordTimerRestart(before: TimerRestart | undefined, commit: string, observation: GateObservation): TimerRestart {
+  const count = before?.commit === commit ? before.count + 1 : 1;
+  return {
+    commit,
+    description: describeGateProblem("Timer restarted", observation),
+    wasDip: observation.unreadySinceMs !== Infinity,
+    count,
+  };
+}

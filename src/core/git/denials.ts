@@ -1,0 +1,74 @@
+import { limits } from "../limits.ts";
+import { evictOldest } from "./evict-oldest.ts";
+import { type GitQuery, type PendingQuery, isDetailQuery } from "./query.ts";
+import { getRepositoryKey } from "./parse-repository.ts";
+import type { GitQueryResult } from "./query-result.ts";
+
+const pauseMinMs = 5_000;
+/**
+ * How long a forbidden question about the order is awaited, if the host has never answered about the repository. It is short,
+ * because an account that may read nothing can still write statuses, and statuses wait for the order.
+ */
+const firstOrderTimeoutMs = 30_000;
+
+/**
+ * Decides whether the host's refusal of a question is temporary or lasting. Giving up a question loses its pull requests, so a
+ * refusal that may be temporary is retried for an hour first.
+ */
+export class QueryDenials {
+  /** The repositories about which the host has answered. */
+  readonly #accessible = new Map<string, true>();
+  /** By repository and kind: when a lasting refusal began. Further refused questions of that kind do not start a new wait. */
+  readonly #permanentSinceMs = new Map<string, number>();
+  /** By repository and kind: a question was given up, and none of its kind has been answered since. */
+  readonly #givenUp = new Map<string, true>();
+
+  isGivenUp(query: Pick<GitQuery, "repository" | "kind">): boolean {
+    return this.#givenUp.has(toKindKey(query));
+  }
+
+  /** Returns true for the first answer about the repository. */
+  recordSuccess(query: GitQuery): boolean {
+    const isFirst = !this.#accessible.has(getRepositoryKey(query.repository));
+    this.#accessible.set(getRepositoryKey(query.repository), true);
+    this.#permanentSinceMs.delete(toKindKey(query));
+    this.#givenUp.delete(toKindKey(query));
+    evictOldest(this.#accessible, limits.gitQueriesMax);
+    return isFirst;
+  }
+
+  /** Schedules a refused question again. The pauses grow with the age of the refusal, up to an hour. */
+  recordDenial(
+    pending: PendingQuery,
+    { isForbidden, isFinal }: Extract<GitQueryResult, { kind: "noRepository" }>,
+    now: number,
+  ): void {
+    const key = toKindKey(pending.query);
+    const timeoutMs = isFinal ? 0 : this.#getTimeoutMs(pending.query, isForbidden === true);
+    pending.deniedSinceMs ??= this.#permanentSinceMs.get(key) ?? now;
+    const ageMs = now - pending.deniedSinceMs;
+    pending.failures = 0;
+    pending.isAccessMissing = isFinal ? undefined : true;
+    pending.isGivenUp = ageMs >= timeoutMs;
+    const pauseMaxMs = pending.isGivenUp ? limits.queryAgainMs : limits.queryRetryMaxMs;
+    pending.notBeforeMs = now + (timeoutMs === 0 ? pauseMaxMs : Math.min(Math.max(Math.ceil(ageMs / 2), pauseMinMs), pauseMaxMs));
+    if (pending.isGivenUp && timeoutMs > 0) this.#permanentSinceMs.set(key, pending.deniedSinceMs);
+    if (pending.isGivenUp) this.#givenUp.set(key, true);
+    evictOldest(this.#permanentSinceMs, limits.gitQueriesMax);
+    evictOldest(this.#givenUp, limits.gitQueriesMax);
+  }
+
+  /**
+   * How long a refused question is awaited before it is given up. It is normal that an account cannot see some repositories, but
+   * access to a repository that it has seen is expected to come back.
+   */
+  #getTimeoutMs(query: GitQuery, isForbidden: boolean): number {
+    if (this.#accessible.has(getRepositoryKey(query.repository))) return limits.queryAgainMs;
+    if (!isForbidden) return 0;
+    return isDetailQuery(query) ? limits.queryAgainMs : firstOrderTimeoutMs;
+  }
+}
+
+function toKindKey({ repository, kind }: Pick<GitQuery, "repository" | "kind">): string {
+  return `${getRepositoryKey(repository)} ${kind}`;
+}

@@ -1,7 +1,0 @@
-/** Deletes the entries that were added first, until at most `sizeMax` are left. */
-export function forgetOldest(map: Map<string, unknown>, sizeMax: number): void {
-  for (const key of map.keys()) {
-    if (map.size <= sizeMax) return;
-    map.delete(key);
-  }
-}

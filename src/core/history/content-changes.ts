@@ -1,0 +1,70 @@
+import type { DesiredContent } from "../message/history/bundles-report.ts";
+import type { Message, MessageRollout } from "../message/message.ts";
+import { compareBundleRevisions } from "../verdict/bundles/bundle-difference.ts";
+import type { RolloutHistory } from "./rollout-history.ts";
+import { getHistoryDetails } from "./update-rollouts.ts";
+
+// A commit does not always say whether the content is new. A forced update fetches another chart under the same commit, and
+// another stage's overlay gives new deployment ids to the same files. So the bundles' stamps (revision and digest) are compared.
+
+/** True if the message is about a commit that has had its outcome. */
+export function isRepeatedCommit({ rollout }: Message, { current }: Pick<RolloutHistory, "current">): boolean {
+  return current.commit === rollout.key.commit && current.state !== "deploying" && current.state !== "waiting";
+}
+
+export function hasNewFailure({ failure }: Pick<MessageRollout, "failure">): boolean {
+  return failure !== null && failure.standingSinceMs === undefined;
+}
+
+/** Marks a message as "no change" if the clusters read the same files as before, and as undecided while the stamp is unknown. */
+export function clearNoOpChange(message: Message, before: RolloutHistory | null, { stamp }: DesiredContent = {}): Message {
+  const { rollout } = message;
+  if (before?.stamp === undefined || before.rollouts[0]?.commit === rollout.key.commit || hasNewFailure(rollout)) return message;
+  if (stamp === undefined ? rollout.phase !== "deploying" : compareBundleRevisions(before.stamp, stamp) !== "none")
+    return message;
+  const change = stamp === undefined ? undefined : "none";
+  return {
+    ...message,
+    rollout: { ...rollout, changed: false, changes: undefined },
+    forHistory: { ...getHistoryDetails(message), change },
+  };
+}
+
+/** If the files have changed under the same commit, marks the message so that it begins a new rollout. */
+export function markContentChange(message: Message, before: RolloutHistory, { stamp }: DesiredContent): Message {
+  const { rollout } = message;
+  if (stamp === undefined || rollout.phase === "deploying" || !isRepeatedCommit(message, before)) return message;
+  if (compareBundleRevisions(before.stamp ?? stamp, stamp) !== "files") return message;
+  const { isRestated: _isRestated, ...update } = message;
+  return {
+    ...update,
+    event: rollout.phase === "ready" ? "GitRepoReady" : "GitRepoFailed",
+    rolledBackFrom: "",
+    rollout: { ...rollout, changes: undefined },
+    forHistory: { ...getHistoryDetails(message), isOtherContent: true },
+  };
+}
+
+interface ContentUpdate {
+  readonly before: RolloutHistory | null;
+  readonly message: Message;
+  readonly content: DesiredContent;
+}
+
+/** Notes the content that the next message is compared with, and which clusters have which versions. */
+export function recordHistoryContent(after: RolloutHistory, { before, message, content }: ContentUpdate): RolloutHistory {
+  const { current, running, rollouts } = after;
+  const hasOutcome = message.rollout.phase !== "deploying";
+  // Until its outcome, a commit that has no rollout may still turn out to be a change.
+  const shouldRecord = hasOutcome || (content.stamp !== undefined && rollouts[0]?.outcome === "deploying");
+  const { stamp, hasOwnValues, groups } = shouldRecord
+    ? content
+    : { ...before?.current, stamp: before?.stamp, hasOwnValues: before?.hasOwnValues };
+  return {
+    ...after,
+    stamp,
+    hasOwnValues,
+    current: { ...current, groups },
+    running: running && { ...running, groups: current.state === "deployed" ? groups : before?.running?.groups },
+  };
+}

@@ -1,0 +1,110 @@
+import type { Message, NamedPullRequest } from "../message/message.ts";
+import { isEntryOpen } from "../pull-requests/ledger.ts";
+import {
+  toAddedLanding,
+  mergeLandingChanges,
+  listMessageLandings,
+  toLastChange,
+  toLandingLists,
+  getRolloutLandings,
+  includesLanding,
+  toPastPullRequest,
+  isLandingRunning,
+  getRemovalReason,
+} from "./landing-changes.ts";
+import type { PastRollout, CommitDescription, RolloutHistory } from "./rollout-history.ts";
+import { getHistoryDetails } from "./update-rollouts.ts";
+
+/** Adds the pull requests that the git host has named late to the rollouts that brought them or took them away. */
+export function addLateLandings(history: RolloutHistory, message: Message): RolloutHistory {
+  if (message.pullRequestsPending === true || message.forHistory === undefined) return history;
+  const landings = listMessageLandings(message).filter((it) => it.impact !== "none");
+  const rolloutByLanding = new Map(landings.map((it) => [it, findLandingRollout(it, history, message)]));
+  const rollouts: PastRollout[] = [];
+  for (const it of history.rollouts.toReversed()) {
+    const completed = it.pullRequestsPending === true ? completeLandings(it, { message, rolloutByLanding, older: rollouts }) : it;
+    rollouts.unshift(replacePushesWithPullRequests(completed, landings, message));
+  }
+  if (rollouts.every((it, index) => it === history.rollouts[index])) return history;
+  const { current, running } = history;
+  const revise = <Item extends CommitDescription & Pick<PastRollout, "commit" | "title">>(
+    it: Item,
+    by: PastRollout | undefined,
+  ) => ({
+    ...it,
+    title: it.title || (by?.commit === it.commit ? by.title : ""),
+    lastChange: by?.lastChange,
+  });
+  const ran = rollouts.find((it) => it.deployedMs !== undefined);
+  return { ...history, rollouts, current: revise(current, rollouts[0]), running: running && revise(running, ran) };
+}
+
+/**
+ * The rollout in which a landing got its state. A commit that changed nothing has no rollout of its own, but may have finished
+ * the rollout before it.
+ */
+function findLandingRollout(
+  { state, mergeCommit }: NamedPullRequest,
+  { rollouts, running }: RolloutHistory,
+  message: Message,
+): PastRollout | undefined {
+  const own = rollouts.find((it) => it.commit === state?.commit);
+  if (own !== undefined || state === undefined || isEntryOpen(state)) return own;
+  if (state.commit === message.rollout.key.commit && running?.commit !== state.commit) return undefined;
+  const deployed = rollouts.filter((it) => it.pullRequestsPending === true && it.deployedMs !== undefined);
+  return deployed.find((it) => it.commit === mergeCommit && getRemovalReason({ state }, message) === undefined) ?? deployed[0];
+}
+
+interface LateLandings {
+  readonly message: Message;
+  readonly rolloutByLanding: ReadonlyMap<NamedPullRequest, PastRollout | undefined>;
+  readonly older: readonly PastRollout[];
+}
+
+function completeLandings(rollout: PastRollout, { message, rolloutByLanding, older }: LateLandings): PastRollout {
+  const { title, author, mayLackPullRequests, listedAfter } = getHistoryDetails(message);
+  const landings = [...rolloutByLanding.keys()];
+  const isBrought = (it: NamedPullRequest) =>
+    rolloutByLanding.get(it) === rollout ? getRemovalReason(it, message) === undefined : it.mergeCommit === rollout.commit;
+  const brought = landings.filter((it) => isBrought(it) && !isLandingRunning(it, older));
+  const removed = landings.flatMap((it) => {
+    const by = rolloutByLanding.get(it) === rollout ? getRemovalReason(it, message) : undefined;
+    return by === undefined ? [] : [{ ...toPastPullRequest(it), by, reason: it.state?.reason }];
+  });
+  const last = brought.findLast((it) => it.mergeCommit === rollout.commit) ?? brought.at(-1);
+  // A stream remembers only its last commits. The landings of older commits all get their state with a later commit.
+  const isFollowed = rollout.deployedMs === undefined || [...rolloutByLanding.values()].includes(rollout);
+  const isListed = listedAfter === undefined || older.some((it) => it.commit === listedAfter);
+  return {
+    ...rollout,
+    ...(rollout.commit === message.rollout.key.commit && title !== "" && { title, author }),
+    ...(last && { lastChange: toLastChange(last) }),
+    ...toLandingLists(
+      mergeLandingChanges(getRolloutLandings(rollout), { added: brought.map((it) => toAddedLanding(it, message)), removed }),
+    ),
+    mayLackPullRequests: isFollowed && isListed ? mayLackPullRequests : true,
+    pullRequestsPending: undefined,
+  };
+}
+
+/** Replaces each push that has turned out to be the last commit of a pull request by that pull request. */
+function replacePushesWithPullRequests(
+  rollout: PastRollout,
+  landings: readonly NamedPullRequest[],
+  message: Message,
+): PastRollout {
+  const { pushes = [], pullRequests, lastChange } = rollout;
+  // If the message still lists a commit as a push, then a promotion has carried that push, and it stays a push.
+  const findLandingAt = (commit = "") => landings.findLast((it) => it.mergeCommit === commit);
+  const named = pushes
+    .flatMap((it) => findLandingAt(it.commit) ?? [])
+    .filter((it) => it.number !== 0 && !includesLanding(pullRequests, it));
+  if (named.length === 0) return rollout;
+  const last = named.find((it) => it.mergeCommit === lastChange?.commit);
+  return {
+    ...rollout,
+    pullRequests: [...pullRequests, ...named.map((it) => toAddedLanding(it, message))],
+    pushes: pushes.filter(({ commit }) => named.every((it) => it.mergeCommit !== commit)),
+    ...(last && { lastChange: toLastChange(last) }),
+  };
+}

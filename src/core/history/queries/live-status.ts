@@ -1,0 +1,54 @@
+import type { RolloutHistory } from "../rollout-history.ts";
+
+/** Clusters, as Fleet counts them now. */
+export interface LiveCounts {
+  readonly ready: number;
+  readonly total: number;
+}
+
+/** What the status of a GitRepo or HelmOp says now. */
+export interface FleetCounts extends LiveCounts {
+  /** By NAMESPACE/NAME of the cluster: whether all its resources are ready. */
+  readonly isReadyOn: ReadonlyMap<string, boolean>;
+  /** Fleet's commit; absent for a HelmOp. */
+  readonly commit?: string | undefined;
+  /** When a webhook told Fleet of that commit. Absent if a poll found it. */
+  readonly announcedMs?: number | undefined;
+  /** The targets whose histories need not have that commit yet (`withSettling`). */
+  readonly settlingTargets?: readonly string[] | undefined;
+  /** Why Fleet cannot read the repository, and why it cannot apply its commit. Each is absent if there is no such error. */
+  readonly pollError?: string | undefined;
+  readonly applyError?: string | undefined;
+  /** True if the GitRepo sets both `branch` and `revision`. A history does not mention that while it shows a failure. */
+  readonly isRevisionIgnored?: boolean;
+}
+
+/** What a reader learns beside the histories. */
+export interface LiveStatus {
+  /** By NAMESPACE/GITREPO. GitRepos that the reader may not see are missing. */
+  readonly counts: ReadonlyMap<string, FleetCounts>;
+  /** The last check-in of each silent cluster, by NAMESPACE/NAME. Clusters that the reader may not see are missing. */
+  readonly offlineClusters?: ReadonlyMap<string, number>;
+  /** The processes that are not running. `lastSeenMs` is null if the Lease is gone. */
+  readonly stoppedWriters: readonly { readonly lease: string; readonly lastSeenMs: number | null }[];
+}
+
+export const emptyLiveStatus: LiveStatus = { counts: new Map(), stoppedWriters: [] };
+
+/**
+ * Fleet's count of a stage's clusters; undefined if the status lacks it. `hasAllClusters`: the stage has all the GitRepo's
+ * clusters.
+ */
+export function countLiveClusters(
+  { namespace, clusters }: Pick<RolloutHistory, "namespace" | "clusters">,
+  { fleet, hasAllClusters }: { readonly fleet: FleetCounts | undefined; readonly hasAllClusters: boolean },
+): LiveCounts | undefined {
+  if (fleet === undefined || fleet.total === 0) return undefined;
+  if (hasAllClusters) return { ready: fleet.ready, total: fleet.total };
+  const states = (clusters ?? []).map((it) => fleet.isReadyOn.get(it.key ?? `${namespace}/${it.name}`));
+  // A cluster can be unready although none of its resources is, for example if Helm refuses the release.
+  const isExplained = [...fleet.isReadyOn.values()].filter((it) => !it).length >= fleet.total - fleet.ready;
+  if (states.length > 0 && fleet.ready === 0) return { ready: 0, total: states.length };
+  if (states.length === 0 || states.includes(undefined) || !isExplained) return undefined;
+  return { ready: states.filter(Boolean).length, total: states.length };
+}

@@ -1,0 +1,179 @@
+import { getHelmOpName } from "../../fleet/helm-op.ts";
+import { isSameVersion } from "../../fleet/version.ts";
+import { parseRepositoryKey } from "../../git/parse-repository.ts";
+import { parseBundleRevision, serializeDigest } from "../../verdict/bundles/bundle-revision.ts";
+import type { PastRollout, RolloutHistory, Version } from "../rollout-history.ts";
+import { type HistoryApp, type HistoryStage, getSourceKey } from "./apps.ts";
+import { type HistoryChange, commitToChange, pullRequestToChange } from "./change.ts";
+import { type PresenceState, isRolloutDeployed, getChangePresence, listUnfinishedRollouts } from "./presence.ts";
+import { isSameArtifact, isNewerVersion } from "./version-order.ts";
+import { locateChangeInStages } from "./locate-change.ts";
+
+/** What one stage runs, and the next one does not. */
+export interface StageGap {
+  readonly from: HistoryStage;
+  readonly to: HistoryStage;
+  /** Newest first. */
+  readonly changes: readonly HistoryChange[];
+  /** Set, and `changes` is empty, if only versions tell the stages apart: they read different sources, or have the same changes. */
+  readonly versions?: readonly MissingVersion[] | undefined;
+  /** False if the later stage may lack more than the histories show. */
+  readonly isComplete: boolean;
+}
+
+export interface MissingVersion {
+  readonly version: Version;
+  /** The versions that the later stage runs instead. */
+  readonly instead: readonly string[];
+}
+
+const presentStates: ReadonlySet<PresenceState | undefined> = new Set([
+  "runs",
+  "degraded",
+  "ran",
+  "superseded",
+  "unchanged",
+  "leaving",
+] as const);
+const awaitedStates: ReadonlySet<PresenceState | undefined> = new Set(["deploying", "failed", "heldUp", "replaced"] as const);
+const uncertainStates: ReadonlySet<PresenceState | undefined> = new Set(["unknown", "unconfirmed"] as const);
+
+/**
+ * One entry for each stage after the first. Removed stages are passed over. So are the clusters outside of a GitRepo's named
+ * targets, because they are no step on the way to production.
+ */
+export function listStageGaps({ stages }: HistoryApp): readonly StageGap[] {
+  const divided = new Set(stages.filter((it) => it.history.target !== "").map((it) => getSourceKey(it.history)));
+  const live = stages.filter(({ history: it }) => it.current.state !== "removed");
+  const steps = live.filter(({ history }) => history.target !== "" || !divided.has(getSourceKey(history)));
+  // A stage is compared with the last stage of the step before it: prod-eu and prod-us both with staging.
+  const lastOfSteps = steps.filter((it, index) => it.step !== steps[index + 1]?.step);
+  const earlier = new Map(lastOfSteps.slice(1).map((it, index) => [it.step, lastOfSteps[index]]));
+  return steps.slice(1).map((to, index) => {
+    const previous = steps[index] as HistoryStage;
+    const from = isSameMember(previous.history, to.history) ? previous : (earlier.get(to.step) ?? previous);
+    return sharesCommits(from.history, to.history) ? addVersionGap(compareByCommits(from, to)) : compareByVersions(from, to);
+  });
+}
+
+function isSameMember(one: RolloutHistory, other: RolloutHistory): boolean {
+  return getSourceKey(one) === getSourceKey(other) && one.bundle?.name === other.bundle?.name;
+}
+
+/** Compares the versions if no change is lacking. One commit can give each stage another version, by an overlay or by values. */
+function addVersionGap(byCommits: StageGap): StageGap {
+  const { from, to, changes, isComplete } = byCommits;
+  const isSameSource = from.history.running?.commit === to.history.running?.commit || isSameBranch(from.history, to.history);
+  if (changes.length > 0 || !isSameSource) return byCommits;
+  const { versions, areAllKnown, areAllOrdered } = compareVersions(from, to, (it) => it.kind !== "pin");
+  const mayHide = [from, to].some((it) => it.history.hasOwnValues) && !areAllKnown;
+  return {
+    ...byCommits,
+    ...((versions.length > 0 || mayHide) && { versions }),
+    isComplete: isComplete && !mayHide && areAllOrdered,
+  };
+}
+
+/** True if both stages get the same commits without a promotion, each in its own time. */
+function isSameBranch(one: RolloutHistory, other: RolloutHistory): boolean {
+  return one.branch === other.branch;
+}
+
+/** A commit means the same on two stages only if they read the same folders of one repository. */
+function sharesCommits(one: RolloutHistory, other: RolloutHistory): boolean {
+  const toSourceKey = ({ repo, paths = [], parent, bundle }: RolloutHistory) =>
+    JSON.stringify([parseRepositoryKey(repo), paths.toSorted(), parent && bundle?.shortName]);
+  return [one, other].every((it) => getHelmOpName(it.gitRepo) === null) && toSourceKey(one) === toSourceKey(other);
+}
+
+function compareByVersions(from: HistoryStage, to: HistoryStage): StageGap {
+  const { versions, differs, areAllKnown, areAllOrdered } = compareVersions(from, to);
+  // An empty list would claim that both stages run the same versions. So the list is absent if the later stage is ahead.
+  const listed = versions.length === 0 && differs && areAllKnown ? {} : { versions };
+  return { from, to, changes: [], ...listed, isComplete: areAllKnown && areAllOrdered };
+}
+
+/** Compares the running versions. An image or chart that only one stage lists is skipped, because the lists may be incomplete. */
+function compareVersions(from: HistoryStage, to: HistoryStage, isIncluded: (version: Version) => boolean = () => true) {
+  const [ahead = [], behind = []] = [from, to].map((it) => it.history.running?.versions);
+  const compared = ahead.filter(isIncluded).map((version) => ({
+    version,
+    instead: [...new Set(behind.filter((it) => isSameArtifact(it, version)).map((it) => it.version))],
+  }));
+  // A revert may reach the later stage first. The later stage then runs what the earlier stage is about to run.
+  const { current } = from.history;
+  const coming = current.commit === to.history.running?.commit ? (current.versions ?? []) : [];
+  const isBeingReverted = (version: Version, instead: readonly string[]) =>
+    !coming.some((it) => isSameVersion(it, version)) &&
+    coming.some((it) => isSameArtifact(it, version) && instead.includes(it.version));
+  const differing = compared.filter(
+    ({ version, instead }) => instead.length > 0 && !instead.includes(version.version) && !isBeingReverted(version, instead),
+  );
+  const orders = differing.map(({ version, instead }) =>
+    instead.map((it) => isNewerVersion(version, it, [from.history, to.history])),
+  );
+  // Equal chart versions can hide different image tags in Helm values, so a chart's version alone may not prove equality.
+  const wanted = getHelmOpName(from.history.gitRepo) === null ? "image" : "chart";
+  const [one, other] = [from, to].map(({ history }) =>
+    history.current.state === "deployed" && history.stamp !== undefined
+      ? serializeDigest(parseBundleRevision(history.stamp))
+      : undefined,
+  );
+  const isEqual = one !== undefined && one === other;
+  return {
+    versions: differing.filter((_, index) => orders[index]?.includes(true)),
+    differs: differing.length > 0,
+    areAllKnown: isEqual || (ahead.some((it) => it.kind === wanted) && compared.every((it) => it.instead.length > 0)),
+    areAllOrdered: orders.every((it) => it.includes(true) || !it.includes(undefined)),
+  };
+}
+
+function compareByCommits(from: HistoryStage, to: HistoryStage): StageGap {
+  const [ahead, behind] = [from.history.running?.commit, to.history.running?.commit];
+  if (ahead === behind) return { from, to, changes: [], isComplete: ahead !== undefined };
+  const deployed = from.history.rollouts.filter(isRolloutDeployed);
+  const shared = deployed.findIndex((it) => it.commit === behind);
+  const newer = shared === -1 ? deployed : deployed.slice(0, shared);
+  const unseen = listUnseenRollouts(from, to).filter((it) => newer.includes(it));
+  // A commit that the later stage has seen, and whose change it does not wait for, was for other stages.
+  const isAwaited = (change: HistoryChange) => awaitedStates.has(getChangePresence(to.history, change)?.state);
+  const offered = newer.flatMap((it) =>
+    listRolloutChanges(it, from.history).filter((change) => unseen.includes(it) || isAwaited(change)),
+  );
+  const candidates = new Map(offered.map((it) => [it.number ?? it.commit, it]));
+  const evaluated = [...candidates.values()].flatMap((change) => {
+    const [earlierState, laterState] = locateChangeInStages({ stages: [from, to] }, change).map((it) => it.state);
+    if (presentStates.has(laterState) || !(presentStates.has(earlierState) || uncertainStates.has(earlierState))) return [];
+    return [{ change, isCertain: !uncertainStates.has(earlierState) && !uncertainStates.has(laterState) }];
+  });
+  const isListed = (it: PastRollout) => it.mayLackPullRequests !== true && (it.pushes !== undefined || it.wasFound === true);
+  const relevant = [...unseen, ...(unseen.length < newer.length ? listUnfinishedRollouts(to.history) : [])];
+  const isComplete = evaluated.every((it) => it.isCertain) && relevant.every(isListed);
+  return { from, to, changes: evaluated.filter((it) => it.isCertain).map((it) => it.change), isComplete };
+}
+
+/** The rollouts of the earlier stage whose commits the later one may not have got from Fleet. */
+function listUnseenRollouts({ history: earlier }: HistoryStage, { history: later }: HistoryStage): readonly PastRollout[] {
+  const { rollouts } = earlier;
+  if (!isSameBranch(earlier, later)) return rollouts;
+  if (earlier.current.commit === later.current.commit) return [];
+  const position = rollouts.findIndex((it) => it.commit === later.current.commit);
+  if (position !== -1) return rollouts.slice(0, position);
+  // The later stage's commit is not among the rollouts if it changed nothing on the earlier stage. But the targets of a GitRepo
+  // get each commit together, and on one branch a rollout includes all earlier commits.
+  if (getSourceKey(earlier) === getSourceKey(later)) return [];
+  const seenMs = later.rollouts.find(isRolloutDeployed)?.startedMs ?? -Infinity;
+  return rollouts.filter((it) => it.startedMs > seenMs);
+}
+
+/** The changes that a rollout brought. If it lists none, its commit counts as the change, unless the rollout is a rollback. */
+function listRolloutChanges(rollout: PastRollout, history: RolloutHistory): readonly HistoryChange[] {
+  const { commit, pullRequests, pushes = [], rolledBackFrom } = rollout;
+  const named = [
+    ...pushes.map((it) => commitToChange({ ...it, commitUrl: it.url }, history)),
+    ...pullRequests.map((it) => pullRequestToChange(it, history)),
+  ].reverse();
+  // The two lists do not say how they interleave. Only the rollout's own commit is known to be the newest.
+  if (named.length > 0) return named.sort((one, other) => Number(other.commit === commit) - Number(one.commit === commit));
+  return rolledBackFrom === undefined ? [commitToChange(rollout, history)] : [];
+}

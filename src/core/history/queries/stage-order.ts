@@ -1,0 +1,69 @@
+import { type AppSource as GitRepoSource, findCommonWords, subtractWords, splitSourceName } from "../../app/same-app.ts";
+import { findStageFolder, getStageNameRank, findStageWord, unknownStageRank } from "../../fleet/stage-names.ts";
+import type { RolloutHistory } from "../rollout-history.ts";
+import { splitBundleName } from "./stage-names.ts";
+
+type AppSource = GitRepoSource & Pick<RolloutHistory, "bundle" | "app">;
+
+/** A GitRepo of an app. Those with the same `step` get a change side by side, as the regions of production do. */
+export interface OrderedMember<Member> {
+  readonly member: Member;
+  readonly step: string;
+}
+
+/**
+ * Orders the GitRepos of one app, which come sorted by name. Fleet does not know in which order they get a change. So their
+ * labels decide, or else the usual names of stages. If two GitRepos rank the same, the one with a gate is first.
+ */
+export function sortByStageOrder<Member extends AppSource & { readonly hasGate: boolean }>(
+  members: readonly Member[],
+): OrderedMember<Member>[] {
+  const common = findCommonWords(members.map(splitSourceName));
+  const commonInBundles = findCommonWords(members.map(splitBundleName));
+  const guessed = members
+    .map((member) => ({
+      member,
+      place: guessStageRank(member, { members, common, commonInBundles }),
+      order: member.labels?.order,
+    }))
+    .sort((one, other) => one.place - other.place || Number(other.member.hasGate) - Number(one.member.hasGate));
+  const sorted = guessed.filter((it) => it.order === undefined);
+  const labelled = guessed.filter((it) => it.order !== undefined).sort((one, other) => (one.order ?? 0) - (other.order ?? 0));
+  let next = 0;
+  for (const it of labelled) {
+    // If some stages lack the label `stage-order`, a small value is a position among all stages. A large value, such as 20, only
+    // orders the stages that have the label.
+    const later = sorted.findIndex((other) => other.order === undefined && other.place > it.place);
+    const { order = 0 } = it;
+    const wanted = order <= members.length ? order - 1 : later === -1 ? sorted.length : later;
+    next = Math.min(Math.max(next, wanted), sorted.length);
+    sorted.splice(next, 0, it);
+    next += 1;
+  }
+  return sorted.map(({ member, place, order }) => ({ member, step: String(order ?? `${place} ${member.hasGate}`) }));
+}
+
+/** Only what differs between the GitRepos can name a stage. So `dev` says nothing in `dev-portal-staging` and `dev-portal`. */
+function guessStageRank(
+  source: AppSource,
+  {
+    members,
+    common,
+    commonInBundles,
+  }: { members: readonly AppSource[]; common: readonly string[]; commonInBundles: readonly string[] },
+): number {
+  const { labels, paths = [], branch, namespace, repo } = source;
+  const ownPaths = paths.filter((path) => members.some((it) => it.paths?.includes(path) !== true));
+  const ranks = [
+    getStageNameRank(labels?.stage ?? ""),
+    findStageWord(subtractWords(splitSourceName(source), common))?.rank,
+    ...ownPaths.map((it) => findStageFolder(it)?.rank),
+    findStageWord(subtractWords(splitBundleName(source), commonInBundles))?.rank,
+    // A pin such as `v2-dev` changes with each promotion, and the order must not.
+    source.isPinned === true || members.every((it) => it.branch === branch) ? undefined : getStageNameRank(branch),
+    members.every((it) => it.namespace === namespace) ? undefined : getStageNameRank(namespace),
+    getStageNameRank(source.app?.stage ?? ""),
+    members.every((it) => it.repo === repo) ? undefined : getStageNameRank(repo.split("/").at(-1) ?? ""),
+  ];
+  return ranks.find((it) => it !== undefined && it !== unknownStageRank) ?? unknownStageRank;
+}

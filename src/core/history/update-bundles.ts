@@ -1,0 +1,182 @@
+import type { BundleNames, BundleReport, BundlesReport, DesiredContent } from "../message/history/bundles-report.ts";
+import type { HistoryData } from "../message/history/history-data.ts";
+import type { Message } from "../message/message.ts";
+import { compareBundleRevisions } from "../verdict/bundles/bundle-difference.ts";
+import { parseBundleRevision } from "../verdict/bundles/bundle-revision.ts";
+import { trimBundleHistories } from "./trim-history.ts";
+import { expandBundleHistory } from "./bundle-history.ts";
+import { reportsOnlyChildChange, toBundleMessage } from "./bundle-message.ts";
+import { hasNewFailure, isRepeatedCommit } from "./content-changes.ts";
+import { addLateLandings } from "./late-landings.ts";
+import { getRolloutLandings } from "./landing-changes.ts";
+import { describeWaitCause, updateBundleHealth } from "./current-health.ts";
+import type { BundleHistory, RolloutHistory } from "./rollout-history.ts";
+import { getHistoryDetails } from "./update-rollouts.ts";
+import { type HistoryInput, updateHistoryState } from "./update-state.ts";
+
+// In a GitRepo of several bundles, each bundle has a history of its own. That history gets the message that the GitRepo's history
+// would get if the GitRepo had only this bundle.
+
+/** A GitRepo with more bundles is shown as one app. */
+export const bundlesMax = 3_000;
+
+interface ParentHistory {
+  readonly before: RolloutHistory | null;
+  readonly after: RolloutHistory;
+}
+
+export function updateBundleHistories(
+  parent: ParentHistory,
+  input: HistoryInput,
+): Pick<RolloutHistory, "bundle" | "bundleCount" | "bundles"> {
+  const { bundle, bundleCount, bundles } = parent.before ?? {};
+  const { message } = input;
+  const report = message.forHistory?.bundles;
+  const reported = collectBundleNames(report);
+  const isGone = (it: BundleHistory) => !reported.has(it.bundle.name) && it.deletedMs === undefined;
+  const applyMessage = (own: BundleHistory, update: Message) =>
+    updateBundleHistory(own, { parent, input: { ...input, message: update }, names: own.bundle });
+  if (report?.count === undefined) {
+    const reports = new Map(report?.bundles.map((it) => [it.names.name, it]));
+    const updateHealth = (own: BundleHistory, found = reports.get(own.bundle.name)) => ({
+      ...(found === undefined ? own : updateBundleHealth(own, found, message)),
+      isSkipped: undefined,
+    });
+    return {
+      bundle,
+      bundleCount,
+      bundles: bundles?.flatMap((it) =>
+        mayHaveDeletedBundles(message) && isGone(it) ? applyMessage(it, message) : updateHealth(it),
+      ),
+    };
+  }
+  const { count, bundles: each, isSettled, isDivided } = report;
+  if (count < 2 && (isDivided !== true || bundles === undefined))
+    return { bundle: each[0]?.names, bundleCount: undefined, bundles: undefined };
+  if (count > bundlesMax) return { bundle: undefined, bundleCount: count, bundles: undefined };
+  const unvisited = new Map((bundles ?? convertSingleBundle(parent.before)).map((it) => [it.bundle.name, it]));
+  const isFirstReport = unvisited.size === 0;
+  // After an upgrade, bundles that have run for months wait for the settle time. That wait must not be recorded as a rollout.
+  if (isFirstReport && !isSettled && parent.before?.running !== undefined) return {};
+  const present = each.flatMap((it) => {
+    const own = unvisited.get(it.names.name);
+    unvisited.delete(it.names.name);
+    if (it.isSkipped === true && own !== undefined) return { ...updateBundleHealth(own, it, message), isSkipped: true as const };
+    return applyBundleReport(own, it, { parent, input, isFirstReport });
+  });
+  const others = [...unvisited.values()].flatMap((it) =>
+    isSettled && isGone(it)
+      ? applyMessage(it, toBundleMessage(createRemovalReport(it, message), { message, own: it, change: "some" }))
+      : it,
+  );
+  return { bundle: undefined, bundleCount: count, bundles: trimBundleHistories([...present, ...others], message.createdMs) };
+}
+
+/** The bundles that are on the target, or that Fleet is still removing from it. */
+function collectBundleNames(report: BundlesReport | undefined): ReadonlySet<string> {
+  return new Set(report === undefined ? [] : [...report.bundles.map((it) => it.names.name), ...report.leaving]);
+}
+
+/** Deleting a GitRepo deletes its bundles. Fleet's Job can also delete some bundles before it fails. */
+function mayHaveDeletedBundles({ event, forHistory, rollout }: Message): boolean {
+  return event === "GitRepoRemoved" || (forHistory?.bundles !== undefined && rollout.phase === "failed");
+}
+
+function applyBundleReport(
+  own: BundleHistory | undefined,
+  report: BundleReport,
+  { parent, input, isFirstReport }: { parent: ParentHistory; input: HistoryInput; isFirstReport: boolean },
+): readonly BundleHistory[] {
+  const { names, rollout, isUnready, clusters } = report;
+  const change =
+    own === undefined && isFirstReport
+      ? detectFirstChange(report, input.message)
+      : detectBundleChange(report, own, input.message);
+  const message = toBundleMessage(report, { message: input.message, own, change });
+  const isOpen = own === undefined ? rollout.clusters.total > 0 : ["deploying", "waiting"].includes(own.current.state);
+  // Every commit makes every bundle wait for Fleet. That wait is no rollout of a bundle which the commit does not change.
+  const isUnaffected = rollout.phase === "deploying" && change !== "some" && !isOpen;
+  const unreadyCause = isUnready ? describeWaitCause(message.rollout, message.apps).cause : undefined;
+  if (isUnaffected) return own === undefined ? [] : [{ ...own, bundle: names, unreadyCause, isSkipped: undefined }];
+  const found = own === undefined && change !== "some" ? addEarlierChange(message, names.name, parent.before) : message;
+  return updateBundleHistory(own, { parent, input: { ...input, message: found }, names }, report).map((it) => ({
+    ...it,
+    clusters,
+    unreadyCause,
+  }));
+}
+
+function updateBundleHistory(
+  own: BundleHistory | undefined,
+  { parent, input, names }: { parent: ParentHistory; input: HistoryInput; names: BundleNames },
+  content?: DesiredContent,
+): readonly BundleHistory[] {
+  const after = updateHistoryState(
+    own === undefined ? null : addLateLandings(expandBundleHistory(own, parent.after), input.message),
+    input,
+    content,
+  );
+  const kept = after === null ? own : { ...toBundleHistory(after, names), clusters: own?.clusters };
+  return kept === undefined ? [] : [kept];
+}
+
+/**
+ * Turns a GitRepo's history into the history of its only bundle, when a second bundle comes. The rollout that is under way is
+ * left out, because it may concern only the new bundle.
+ */
+function convertSingleBundle(history: RolloutHistory | null): readonly BundleHistory[] {
+  if (history?.bundle === undefined) return [];
+  const own = toBundleHistory(history, history.bundle);
+  const { current, running, rollouts } = own;
+  if (running === undefined || rollouts[0]?.outcome !== "deploying" || rollouts[1]?.deployedMs === undefined) return [own];
+  return [{ ...own, current: { ...current, ...running, state: "deployed" }, rollouts: rollouts.slice(1) }];
+}
+
+function toBundleHistory(history: RolloutHistory, bundle: BundleNames): BundleHistory {
+  const { stamp, hasOwnValues, knownSinceMs, current, running, deletedMs, rollouts } = history;
+  return { bundle, stamp, hasOwnValues, knownSinceMs, current, running, deletedMs, rollouts };
+}
+
+/**
+ * Whether the commit changed the bundle; undefined until Fleet shows that. `markContentChange` finds changes without a commit.
+ */
+function detectBundleChange(report: BundleReport, own: BundleHistory | undefined, message: Message): HistoryData["change"] {
+  const { stamp, rollout } = report;
+  if (stamp === undefined) return undefined;
+  if (own?.stamp === undefined || own.deletedMs !== undefined) return "some";
+  if (isRepeatedCommit(message, own) || reportsOnlyChildChange(report, own)) return "none";
+  const isRevised = parseBundleRevision(stamp).revision !== parseBundleRevision(own.stamp).revision;
+  return compareBundleRevisions(own.stamp, stamp) !== "none" || (isRevised && hasNewFailure(rollout)) ? "some" : "none";
+}
+
+/** Whether the commit changed a bundle that has no history yet. There is no stamp to compare with, so the landings decide. */
+function detectFirstChange({ names }: BundleReport, { forHistory, isRestated, relation }: Message): HistoryData["change"] {
+  const isMatched = forHistory?.bundles?.landings.some((it) => it.bundles?.includes(names.name));
+  return isMatched === true && isRestated !== true && relation !== "first" ? "some" : "none";
+}
+
+/**
+ * Finds the last change of a bundle that ran before its own history began, in the GitRepo's rollouts. The search ends at a
+ * rollout that does not list all bundles that it changed.
+ */
+function addEarlierChange(message: Message, name: string, parent: RolloutHistory | null): Message {
+  for (const rollout of parent?.rollouts ?? []) {
+    const { added = [], changed = [], addedCount = Infinity, changedCount = 0 } = rollout.changes ?? {};
+    const [lastChange, ...others] = getRolloutLandings(rollout).added;
+    const isNamed = [...added, ...changed].some((it) => it.name === name);
+    const isCertain = isNamed && others.length === 0 && rollout.mayLackPullRequests !== true && rollout.deployedMs !== undefined;
+    if (isCertain)
+      return {
+        ...message,
+        forHistory: { ...getHistoryDetails(message), lastChange: lastChange && { ...lastChange, headSha: "" } },
+      };
+    if (isNamed || added.length + changed.length < addedCount + changedCount) break;
+  }
+  return message;
+}
+
+function createRemovalReport({ bundle }: BundleHistory, { rollout }: Message): BundleReport {
+  const clusters = { ...rollout.clusters, total: 0, ready: 0, failed: 0, offline: 0 };
+  const ready = { phase: "ready", failure: null, clusters, waitingFor: [] } as const;
+  return { names: bundle, versions: [], rollout: ready, error: "", isUnready: false, clusters: undefined };
+}

@@ -1,0 +1,203 @@
+import { limits } from "../limits.ts";
+import { buildCommitUrls } from "../message/links/commit-urls.ts";
+import { type HistoryData, formatFullError } from "../message/history/history-data.ts";
+import type { Message } from "../message/message.ts";
+import { recordLandingEdits } from "./edits.ts";
+import {
+  type LandingChanges,
+  listsEveryLanding,
+  mergeLandingChanges,
+  toLastChange,
+  toLandingLists,
+  getRolloutLandings,
+  computeLandingChanges,
+  includesLanding,
+} from "./landing-changes.ts";
+import type { PastRollout, CommitDescription, RolloutHistory, RunningCommit } from "./rollout-history.ts";
+import { attributePreexistingFailure } from "./attribute-failure.ts";
+import { describeFailureCause } from "./current-health.ts";
+
+type PriorState = Pick<RolloutHistory, "rollouts" | "running">;
+
+/**
+ * The rollouts after a message about Fleet's current commit. The message either begins a rollout, or is about the newest one: a
+ * commit that changes nothing shares the outcome of the change before it.
+ */
+export function updateRollouts(before: PriorState, message: Message): readonly PastRollout[] {
+  const prior = applyLateSuccess(before, message);
+  const [newest, ...older] = prior.rollouts;
+  const landings = computeLandingChanges(message, prior.rollouts);
+  const isNewRollout = newest === undefined || beginsRollout(message, { newest, landings });
+  const subject = isNewRollout ? createRollout(message, prior.rollouts) : newest;
+  const rest = isNewRollout ? endNewestRollout(prior.rollouts, message) : older;
+  const { phase, key } = message.rollout;
+  // A newer commit that has no outcome may yet turn out to be a rollout of its own.
+  const isDescribed =
+    (isNewRollout || subject.deployedMs === undefined) && (subject.commit === key.commit || phase !== "deploying");
+  const described = isDescribed ? applyDetails(subject, { message, landings, prior }) : subject;
+  const ended = applyOutcome(described, message);
+  const blamed = attributePreexistingFailure([ended, ...markRolledBack(rest, described)], message, {
+    hadFailed: subject.failure !== undefined && subject.isHeldUp !== true,
+  });
+  const rollouts = isDescribed && phase === "ready" ? recordLandingEdits(blamed, message) : blamed;
+  const recoveredMs = (isDescribed ? ended.deployedMs : undefined) ?? message.createdMs;
+  return phase === "ready" ? rollouts.map((it) => endFailure(it, recoveredMs)) : rollouts;
+}
+
+/** The message's `forHistory`, or a substitute for a sample and for the message of `render --gitrepo`, which have none. */
+export function getHistoryDetails({ forHistory, commitText, rollout }: Message): HistoryData {
+  const { firstLine: title = "", author = "" } = commitText ?? {};
+  return forHistory ?? { title, author, error: formatFullError(rollout.failure), ...(rollout.changed && { change: "some" }) };
+}
+
+/** The message's versions, or the former ones while Fleet's objects do not show any. */
+export function getMessageVersions(message: Message, previous: CommitDescription | undefined): CommitDescription["versions"] {
+  const { versions = previous?.versions } = getHistoryDetails(message);
+  return versions?.length === 0 ? undefined : versions;
+}
+
+function beginsRollout(message: Message, { newest, landings }: { newest: PastRollout; landings: LandingChanges }): boolean {
+  const { event, relation, rollout } = message;
+  if (newest.removedMs !== undefined || getHistoryDetails(message).isOtherContent === true) return true;
+  if (newest.commit === rollout.key.commit || event === "GitRepoDegraded") return false;
+  const { change } = getHistoryDetails(message);
+  // A stream that begins anew has not seen what happened since the newest rollout.
+  if (change === "some" || relation === "first") return true;
+  if (change === undefined && rollout.changed && rollout.phase !== "deploying") return true;
+  // Only a descendant commit can finish a rollout. Otherwise a change that was taken back before it ran would count as deployed.
+  if (newest.deployedMs === undefined) return getRolledBackFrom(message) !== "" || (relation !== "ahead" && relation !== "same");
+  return rollout.phase === "ready" && landings.added.length + landings.removed.length > 0;
+}
+
+function getRolledBackFrom({ event, commit, rolledBackFrom }: Message): string {
+  return event === "GitRepoRolledBack" ? commit : rolledBackFrom;
+}
+
+function createRollout(message: Message, older: readonly PastRollout[]): PastRollout {
+  const { event, relation, rollout, createdMs } = message;
+  const { commit } = rollout.key;
+  const { title = "", author = "", lastChange } = older.find((it) => it.commit === commit) ?? {};
+  // Messages have `rolledBackFrom` for as long as Fleet stays behind that commit. A move forwards in that time is no rollback.
+  const isRollback = event === "GitRepoRolledBack" || (relation !== "ahead" && message.rolledBackFrom !== "");
+  const rolledBackFrom = isRollback ? getRolledBackFrom(message) : "";
+  const isUnseen = relation === "first" || (older.length === 0 && getHistoryDetails(message).change !== "some");
+  const wasFound = event === "GitRepoDegraded" || (rollout.phase === "ready" && isUnseen);
+  // By Fleet's times, an attempt can start before the previous rollout started or was removed. The history keeps them in order.
+  const earliestMs = older[0]?.removedMs ?? older[0]?.startedMs ?? 0;
+  return {
+    commit,
+    title,
+    author,
+    lastChange,
+    ...buildCommitUrls({ ...message, commit, rolledBackTo: "", rolledBackFrom }),
+    outcome: "deploying",
+    startedMs: wasFound ? createdMs : Math.min(Math.max(rollout.startedMs, earliestMs), createdMs),
+    ...(wasFound && { wasFound, endedMs: createdMs, ...(event === "GitRepoDegraded" && { deployedMs: createdMs }) }),
+    ...(isRollback && { rolledBackFrom }),
+    pullRequests: [],
+    takenAway: [],
+    pushes: [],
+  };
+}
+
+/** Ends the newest rollout if it has no outcome, because another commit has come, or the GitRepo is gone. */
+export function endNewestRollout(rollouts: readonly PastRollout[], { createdMs }: Message): readonly PastRollout[] {
+  return rollouts.map((it) => (it.outcome === "deploying" ? { ...it, outcome: "replaced", endedMs: createdMs } : it));
+}
+
+/**
+ * Copies the message's details into the rollout. A success lists all the rollout's landings; other messages may list only some.
+ */
+function applyDetails(
+  rollout: PastRollout,
+  { message, landings, prior }: { message: Message; landings: LandingChanges; prior: PriorState },
+): PastRollout {
+  const { title, author, mayLackPullRequests, lastChange, isCommitIdle } = getHistoryDetails(message);
+  const isOwn = rollout.commit === message.rollout.key.commit;
+  const isSuccess = message.rollout.phase === "ready";
+  const isComplete = isSuccess && mayLackPullRequests !== true && !skipsRunning(message, prior);
+  const { changes = rollout.changes } = message.rollout;
+  return {
+    ...rollout,
+    ...(isOwn && title !== "" && { title, author }),
+    ...(isOwn && { isCommitIdle }),
+    versions: getMessageVersions(message, rollout),
+    ...(lastChange && { lastChange: toLastChange(lastChange) }),
+    ...toLandingLists(isComplete ? landings : mergeLandingChanges(getRolloutLandings(rollout), landings)),
+    mayLackPullRequests: isSuccess ? !isComplete || undefined : mayLackPullRequests,
+    pullRequestsPending: message.pullRequestsPending,
+    changes,
+  };
+}
+
+/**
+ * True if the message knows nothing of the pull requests that run. That is so if the process died before it stored their
+ * success, and a force-push took them away before the next one began.
+ */
+function skipsRunning(message: Message, { rollouts, running }: PriorState): boolean {
+  const ran = rollouts.find((it) => it.deployedMs !== undefined);
+  const isKnown = [message.lastDeployedCommit, message.commit].includes(running?.commit);
+  return ran !== undefined && running !== undefined && !isKnown && !listsEveryLanding(message, ran);
+}
+
+function applyOutcome(rollout: PastRollout, message: Message): PastRollout {
+  const { createdMs, rollout: evaluated } = message;
+  const { readyMs = createdMs } = getHistoryDetails(message);
+  const atMs = Math.max(readyMs, rollout.failure?.sinceMs ?? rollout.startedMs);
+  const { endedMs = atMs, deployedMs, failure } = rollout;
+  if (evaluated.phase === "ready")
+    return { ...rollout, outcome: failure ? "recovered" : "deployed", endedMs, deployedMs: deployedMs ?? atMs };
+  if (evaluated.phase !== "failed") return rollout;
+  const sinceMs = failure !== undefined && failure.untilMs === undefined ? failure.sinceMs : createdMs;
+  const cause = describeFailureCause(evaluated, { apps: message.apps, hasRun: deployedMs !== undefined });
+  const outcome = deployedMs === undefined ? "failed" : "degraded";
+  const { error, blockedBy = [] } = getHistoryDetails(message);
+  const unreadApps = blockedBy.length === 0 ? undefined : blockedBy.slice(0, limits.namesInDescriptionMax);
+  return { ...rollout, outcome, endedMs, failure: { sinceMs, ...cause, error, unreadApps } };
+}
+
+function endFailure(rollout: PastRollout, untilMs: number): PastRollout {
+  const { failure } = rollout;
+  return failure === undefined || failure.untilMs !== undefined ? rollout : { ...rollout, failure: { ...failure, untilMs } };
+}
+
+/**
+ * Marks the rollouts that a rollback undoes: all since the last rollout of the commit that it returns to. If that commit has no
+ * rollout, because it changed nothing, they are found by the landings that the rollback takes away.
+ */
+function markRolledBack(older: readonly PastRollout[], rollback: PastRollout): readonly PastRollout[] {
+  const { commit, rolledBackFrom } = rollback;
+  if (rolledBackFrom === undefined) return older;
+  const target = older.findIndex((it) => it.commit === commit);
+  const rolledBackIndex = older.findIndex((it) => it.commit === rolledBackFrom);
+  const brought = older.map((it) => getRolloutLandings(it).added);
+  const firstBringing = getRolloutLandings(rollback).removed.map((taken) =>
+    brought.findIndex((it) => includesLanding(it, taken)),
+  );
+  const count = target === -1 ? Math.max(rolledBackIndex, 0, ...firstBringing) + 1 : target;
+  return older.map((it, index) => {
+    const isUndone = index < count && (it.outcome !== "replaced" || index === 0);
+    return isUndone ? { ...it, outcome: "rolledBack" } : it;
+  });
+}
+
+/**
+ * Records the success of an earlier commit. It can prove to run on every cluster after a newer, failing commit has replaced it.
+ */
+function applyLateSuccess(before: PriorState, { lastDeployedCommit, createdMs, rollout }: Message): PriorState {
+  if (lastDeployedCommit === rollout.key.commit) return before;
+  const { rollouts, running } = before;
+  const index = rollouts.findIndex((it) => it.commit === lastDeployedCommit || (it.deployedMs ?? it.removedMs) !== undefined);
+  const ran = rollouts[index];
+  if (ran === undefined || (ran.deployedMs ?? ran.removedMs) !== undefined || ran.commit === running?.commit) return before;
+  const outcome = ran.outcome === "rolledBack" ? ran.outcome : ran.failure ? "recovered" : "deployed";
+  const deployed = { ...ran, outcome, endedMs: ran.endedMs ?? createdMs, deployedMs: createdMs } as const;
+  return { rollouts: rollouts.with(index, deployed), running: toRunningCommit(ran, createdMs) };
+}
+
+export function toRunningCommit(
+  { commit, title, versions, lastChange }: Omit<RunningCommit, "sinceMs">,
+  sinceMs: number,
+): RunningCommit {
+  return { commit, title, versions, lastChange, sinceMs };
+}

@@ -1,0 +1,149 @@
+import type { EventType } from "../../event-schema/event-types.ts";
+import { type PartialFields, partialFields } from "../../event-schema/partial-fields.ts";
+import type { FieldError } from "../../fields/shared-schemas.ts";
+import { createOpenRecord } from "../../template/open-record.ts";
+import { eventShape, getShapeAtPath, type ValueShape } from "../../template/shape.ts";
+import { type ConditionResult, type CelCondition, compileCondition, parseCondition } from "./condition.ts";
+import { type FieldRead, findFieldReads, isWithinField } from "./field-reads.ts";
+import { Guards, isInHas, isPresenceTest } from "./guards.ts";
+
+/** The destination of a filter. */
+export interface FilteredDestination {
+  readonly events: readonly EventType[];
+  /** The events that could be listed in its `events`. */
+  readonly allowed: readonly EventType[];
+  /** All events for which the filter was written. Other stages or levels may have more than `events`. */
+  readonly intended: readonly EventType[];
+  /** The filter of a follow-up is there to refuse some events, and it is asked about the end of a failure too. */
+  readonly isOfFollowUp?: true;
+}
+
+/** Finds a filter that asks only for other events than these. */
+export function checkEventTypes(when: string, events: readonly EventType[]): readonly FieldError[] {
+  const condition = compileCondition(when);
+  // In CEL, a missing field is an error only if the result needs it. So "no" holds for every event with these fields.
+  if (events.some((type) => condition.evaluate({ type }).kind !== "no")) return [];
+  const message = `This expression is false for every event of the destination: ${events.join(", ")}. Add the intended event to events.`;
+  return [{ code: "IdleFilter", message }];
+}
+
+/** Finds the first field that a filter reads in vain. One change of `events` often mends the others too. */
+export function checkAbsentFields(when: string, filtered: FilteredDestination): readonly FieldError[] {
+  const condition = compileCondition(when);
+  const reads = findFieldReads(parseCondition(when).expr);
+  const wanted = filtered.events.filter((type) => condition.evaluate({ type }).kind !== "no");
+  const fixedFields = new Map(wanted.map((type) => [type, buildFixedFields(type, reads)]));
+  const results = new Map([...fixedFields].map(([type, fields]) => [type, condition.evaluate(fields).kind]));
+  const guards = new Guards(reads, fixedFields);
+  for (const fields of partialFields) {
+    for (const name of fields.names.filter((it) => reads.some((read) => isWithinField(read, it)))) {
+      const check = { ...filtered, condition, reads, wanted, results, guards, fields, name };
+      const [effect, affected] = Object.entries(groupEventsByEffect(check)).find(([, events]) => events.length > 0) ?? [];
+      if (affected === undefined) continue;
+      const message = `These events have no ${name}, so ${effect}: ${affected.join(", ")}. ${suggestRemedy(check, affected)} The field is set only in ${fields.eventsText}.`;
+      return [{ code: "IdleFilter", message }];
+    }
+  }
+  return [];
+}
+
+/** The events that a filter may let through. `known` has further fields of theirs. */
+export function listPassingEvents(
+  when: string | undefined,
+  events: readonly EventType[],
+  extraFields: object = {},
+): readonly EventType[] {
+  if (when === undefined) return events;
+  const condition = compileCondition(when);
+  const reads = findFieldReads(parseCondition(when).expr);
+  return events.filter((type) => condition.evaluate({ ...buildFixedFields(type, reads), ...extraFields }).kind !== "no");
+}
+
+/** A filter, and one field that it reads. */
+interface FieldCheck extends FilteredDestination {
+  readonly condition: CelCondition;
+  readonly reads: readonly FieldRead[];
+  /** The events that the filter does not refuse by their type. */
+  readonly wanted: readonly EventType[];
+  /** What the filter says if it knows only the type and the empty fields. */
+  readonly results: ReadonlyMap<EventType, ConditionResult["kind"]>;
+  readonly guards: Guards;
+  readonly fields: PartialFields;
+  readonly name: string;
+}
+
+/** These end a failure that has passed the filter, and are sent even if the filter cannot be evaluated for them. */
+const recoveryEvents = new Set<EventType>(["AppRecovered", "BundleRemoved"]);
+
+/** The events on which the lack of the field has each effect, the worst first. */
+function groupEventsByEffect(check: FieldCheck): Readonly<Record<string, readonly EventType[]>> {
+  const { condition, reads, wanted, results, guards, fields, name, isOfFollowUp = false } = check;
+  const isAbsentIn = (type: EventType) => !fields.events.includes(type);
+  const withoutField = wanted.filter(isAbsentIn);
+  const own = reads.filter((it) => isWithinField(it, name));
+  const needed = (type: EventType) => own.filter((it) => !guards.isGuarded(it, { type, name }));
+  const fails = (type: EventType) => results.get(type) === "error" && needed(type).some((it) => it.name !== name && !isInHas(it));
+  const rejected = withoutField.filter((type) => results.get(type) === "no");
+  // Two empty fields may each decide alone, and so seem to guard each other.
+  const isNeeded = (type: EventType) => needed(type).length > 0 || condition.evaluate(buildFixedFields(type, own)).kind === "no";
+  // Whoever tests for a field knows that some events lack it. That is a mistake only if no event is left, or none ever has it.
+  const isOverlooked = (type: EventType) => !own.some(isPresenceTest) && isNeeded(type);
+  const isUseless = check.intended.every(isAbsentIn) || (wanted.every(isAbsentIn) && withoutField.some(isOverlooked));
+  const filteredEvents = isOfFollowUp ? withoutField : withoutField.filter((type) => !recoveryEvents.has(type));
+  const lost = isOfFollowUp ? [] : rejected.filter(isOverlooked);
+  return {
+    "the filter fails on them": fields.isNull ? filteredEvents.filter(fails) : [],
+    "they never match the filter": rejected.length === wanted.length ? rejected : lost,
+    [`they are not filtered by ${name}`]: isUseless ? withoutField : [],
+  };
+}
+
+/** The type of an event, with the empty value of each field that it lacks and that is read. */
+function buildFixedFields(type: EventType, reads: readonly FieldRead[]): object {
+  const fields: Record<string, unknown> = { type };
+  for (const { names, isNull } of partialFields.filter((it) => !it.events.includes(type))) {
+    for (const name of names.filter((it) => reads.some((read) => isWithinField(read, it)))) {
+      const [outer = "", inner] = name.split(".");
+      const empty = isNull ? null : buildEmptyValue(getShapeAtPath(eventShape, name));
+      fields[outer] = inner === undefined ? empty : { ...(fields[outer] as object), [inner]: empty };
+    }
+  }
+  return fields;
+}
+
+function buildEmptyValue(shape: ValueShape | null): unknown {
+  if (shape?.kind === "list") return [];
+  if (shape?.kind === "number") return 0;
+  if (shape?.kind !== "object") return "";
+  return shape.others
+    ? createOpenRecord({})
+    : Object.fromEntries([...shape.fields].map(([name, it]) => [name, buildEmptyValue(it)]));
+}
+
+/** The events that tell the same of a GitRepo, an app and a bundle. */
+const counterparts: readonly (readonly EventType[])[] = [
+  ["GitRepoDeploying", "AppDeploying"],
+  ["GitRepoWaiting", "AppWaiting"],
+  ["GitRepoReady", "AppDeployed", "BundleDeployed"],
+  ["GitRepoFailed", "AppFailed", "BundleFailed"],
+  ["GitRepoDegraded", "AppFailed", "BundleDrifted"],
+  ["GitRepoRolledBack", "AppRolledBack"],
+  ["GitRepoRemoved", "AppRemoved", "BundleRemoved"],
+];
+
+function suggestRemedy({ wanted, allowed, fields, name }: FieldCheck, affected: readonly EventType[]): string {
+  const has = (type: EventType) => fields.events.includes(type);
+  if (fields.isNull && wanted.some(has))
+    return `Use ${name} == null || (…) to include them, or ${name} != null && (…) to exclude them.`;
+  const similar = counterparts.filter((row) => row.some((it) => affected.includes(it)));
+  const instead = [...new Set(similar.flatMap((row) => row.find((it) => has(it) && allowed.includes(it)) ?? []))].join(", ");
+  if (name === "cluster") {
+    const byTarget =
+      'To filter these events by cluster, add { name: NAME, match: { clusterName: NAME } } to spec.targets, and use target.name == "NAME".';
+    return instead === "" ? byTarget : `${byTarget} Or list ${instead} in events instead.`;
+  }
+  const other = affected.every((it) => it.startsWith("Cluster")) ? "cluster" : "gitRepo";
+  return instead === ""
+    ? `Filter these events by ${other} instead, in a separate destination.`
+    : `List ${instead} in events instead, or filter by ${other}.`;
+}

@@ -1,0 +1,19 @@
+import type { CelRule, FieldError } from "../../fields/shared-schemas.ts";
+import type { DestinationSpec } from "./destination-spec.ts";
+
+/** These fields leave messages out. A history that lacks messages would say that an old commit still runs. */
+const filters = ["events", "when", "unchanged", "order"] as const;
+
+export function validateHistoryDestination(destination: DestinationSpec): FieldError[] {
+  if (destination.history === undefined) return [];
+  return filters.flatMap((field): FieldError[] => {
+    if (destination[field] === undefined) return [];
+    const message = `A history destination receives every event in order, so it does not support ${field}. Remove it; use gitRepos to select which GitRepos have a history.`;
+    return [{ code: "UnusedField", path: [field], message }];
+  });
+}
+
+export const historyCel: CelRule = {
+  rule: `!has(self.history) || ${filters.map((it) => `!has(self.${it})`).join(" && ")}`,
+  message: `a history destination receives every event in order, so it does not support ${filters.join(", ")}`,
+};

@@ -1,0 +1,142 @@
+import { type BundleDifference, compareBundleFacts } from "../verdict/bundles/bundle-difference.ts";
+import type { BundleFacts, TargetBundle } from "../verdict/rollout.ts";
+import { listFilesInBundle } from "./bundle-folders.ts";
+import { type FileLocation, anyFolder, isLocationRuledOut, mayAffectGitRepo, pickNearestLocation } from "./folders.ts";
+import type { Entry } from "./entry.ts";
+import { filterOrAll } from "./ledger.ts";
+import { type StageNames, isForAllStages, inferStageOfFiles } from "./stage-files.ts";
+import { toClusterSelection, selectChangedClusters, listTouchedClusters } from "../verdict/bundles/cluster-selection.ts";
+import { getClusterFacts } from "../verdict/bundles/parts.ts";
+import { type ClusterSelection, getClusterStageName } from "../verdict/stage.ts";
+
+// Decides which landings have changed one bundle. If the files of some landings explain the change, the others do not count.
+
+/** A landing that came with the change, and where its files lie for this bundle. */
+export interface AttributionCandidate {
+  readonly entry: Entry;
+  readonly location: FileLocation;
+  /** True if one of the landing's files lies in a bundle that has bundles below it. Such a nested bundle can have any name. */
+  readonly isInParent: boolean;
+}
+
+export interface ChangedBundle {
+  readonly gitRepo: string;
+  readonly name: string;
+  /** undefined if the bundle was removed. */
+  readonly bundle: TargetBundle | undefined;
+  readonly before: BundleFacts | undefined;
+  readonly stages: StageNames;
+}
+
+/** certain: the landing's own files explain the change · possible: another landing alone may have caused the change. */
+export type Attribution = ReadonlyMap<Entry, "certain" | "possible">;
+
+export interface ClusterAttribution {
+  readonly attribution: Attribution;
+  /** Where one of the authors has changed the bundle; undefined if that may be on all its clusters. */
+  readonly getChangedClusters: (entry: Entry) => ClusterSelection | undefined;
+}
+
+/** Finds the authors for each part that the change has touched, because landings for two places can come in one rollout. */
+export function attributeBundleChange(changed: ChangedBundle, candidates: readonly AttributionCandidate[]): ClusterAttribution {
+  const { bundle, before } = changed;
+  const touched = bundle === undefined || candidates.length < 2 ? [] : listTouchedClusters(before, bundle);
+  if (bundle === undefined || touched.length === 0)
+    return {
+      attribution: attributeByFiles(applySingleStage(changed), candidates),
+      getChangedClusters: () => selectChangedClusters(before, bundle),
+    };
+  const perPart = touched.map((clusters) => {
+    const [cluster] = clusters;
+    const own = getClusterStageName(cluster.stage);
+    const others = bundle.facts.stages?.filter((it) => it !== own) ?? [];
+    const names = { own: clusters.map((it) => it.name), all: bundle.clusters().map((it) => it.name) };
+    const stages = { ...(own === cluster.stage.name ? { own, others } : changed.stages), clusters: names };
+    const sides = {
+      before: before && getClusterFacts(before, cluster),
+      bundle: { ...bundle, facts: getClusterFacts(bundle.facts, cluster) },
+    };
+    return { clusters, found: attributeByFiles({ ...changed, ...sides, stages }, candidates) };
+  });
+  // An author is certain only if it is so in each of its places.
+  const all = perPart
+    .flatMap((it) => [...it.found])
+    .sort(([, one], [, other]) => Number(one === "possible") - Number(other === "possible"));
+  return {
+    attribution: new Map(all),
+    getChangedClusters: (entry) =>
+      toClusterSelection(
+        perPart.flatMap((it) => (it.found.has(entry) ? it.clusters : [])),
+        bundle,
+      ),
+  };
+}
+
+/** If the bundle's clusters all give one stage, files count for that stage. A GitRepo of one cluster has no parts to show it. */
+function applySingleStage(changed: ChangedBundle): ChangedBundle {
+  const { bundle, before } = changed;
+  const [own, ...others] = new Set([before, bundle?.facts].flatMap((it) => it?.stages ?? []));
+  if (own === undefined || others.length > 0 || bundle?.clusters().some((it) => it.stage.name !== own)) return changed;
+  return { ...changed, stages: { own, others } };
+}
+
+function attributeByFiles(changed: ChangedBundle, candidates: readonly AttributionCandidate[]): Attribution {
+  const closest = pickNearestLocation(candidates.map((it) => it.location));
+  const explainedCommits = new Set(candidates.filter((it) => it.location === "inside").map((it) => it.entry.introducedBy));
+  const remaining = candidates.filter(
+    (it) => !isLocationRuledOut(it.location, closest) && !isUnrelated(it, explainedCommits, changed),
+  );
+  const inside = remaining.filter((it) => it.location === "inside").map((it) => it.entry);
+  const others = remaining.filter((it) => it.location !== "inside").map((it) => [it.entry, "possible"] as const);
+  return new Map([...others, ...attributeWithinFolder(inside, changed)]);
+}
+
+/**
+ * True if the landing only came at the same time as the bundle's change. `explainedCommits` has Fleet's commits that brought
+ * files in the bundle's own folder.
+ */
+function isUnrelated(
+  { entry, location, isInParent }: AttributionCandidate,
+  explainedCommits: ReadonlySet<string>,
+  { bundle }: ChangedBundle,
+): boolean {
+  // Any commit brings back a Bundle that was deleted by hand. So a new Bundle shows nothing about the files of other GitRepos.
+  if (!mayAffectGitRepo(entry.location) && bundle?.record.generation === 1) return true;
+  if (entry.location !== "inside")
+    return explainedCommits.has(entry.introducedBy) && entry.pendingMatch?.folders.includes(anyFolder) !== true;
+  // Fleet changes some bundles by itself, so a landing in another app's folder does not count. The exception is a bundle that has
+  // just become unhealthy, because a symbolic link can reach into another app.
+  return location === "elsewhere" && !isInParent && !isNewlyUnhealthy(bundle);
+}
+
+function isNewlyUnhealthy(bundle: TargetBundle | undefined): boolean {
+  return (
+    bundle?.problem?.isPreexisting !== true &&
+    bundle?.clusters().some((it) => it.symptom === "error" || it.symptom === "NotReady") === true
+  );
+}
+
+/** Finds the authors among the landings with files in the bundle's folder. Some of these landings may be for other stages. */
+function attributeWithinFolder(entries: readonly Entry[], changed: ChangedBundle): Attribution {
+  const { gitRepo, name: bundle, stages } = changed;
+  if (entries.length < 2 || !differsByTarget(changed)) return new Map(entries.map((it) => [it, "certain"]));
+  const listFiles = (entry: Entry) => listFilesInBundle(entry, { gitRepo, bundle }) ?? [];
+  const forThisStage = filterOrAll(entries, (it) => inferStageOfFiles(listFiles(it), stages) !== "other");
+  const isCertain = (entry: Entry) =>
+    forThisStage.every((it) => it.hashes === entry.hashes) ||
+    inferStageOfFiles(listFiles(entry), stages) === "own" ||
+    (getBundleDifference(changed) === "files" && listFiles(entry).some(isForAllStages));
+  return new Map(forThisStage.map((it) => [it, isCertain(it) ? "certain" : "possible"]));
+}
+
+function getBundleDifference({ bundle, before }: ChangedBundle): BundleDifference {
+  return bundle === undefined || before === undefined ? "unknown" : compareBundleFacts(before, bundle.facts);
+}
+
+/** True if a file of the bundle may be meant for other clusters only. */
+function differsByTarget(changed: ChangedBundle): boolean {
+  const { digests, gitValues } = changed.bundle?.record ?? {};
+  // If Helm values come from both a Secret and git, the Bundle's record does not say whether all targets have the same values.
+  const hasOtherOptions = gitValues === undefined && getBundleDifference(changed) === "options";
+  return digests !== undefined || gitValues === "byTarget" || hasOtherOptions;
+}

@@ -1,0 +1,61 @@
+import type { Landing } from "../git/landing.ts";
+import type { FileLocator } from "./folders.ts";
+import type { Entry } from "./entry.ts";
+import { type Ledger, mayHaveChanged } from "./ledger.ts";
+import { traceLanding } from "./advance-ledger.ts";
+import { markTraceUnknown } from "./trace.ts";
+import { isSameValue } from "../fleet/same-record.ts";
+
+/**
+ * The git host can name a commit's pull request late. This replaces the entries that were taken for pushes by one entry for the
+ * pull request, with a new version so that its state is reported.
+ */
+export function linkLatePullRequest(ledger: Ledger, landing: Landing, locate: FileLocator): Ledger {
+  const { commit, rebased = [commit], pullRequest } = landing;
+  const pushes = ledger.entries.filter((it) => it.number === 0 && rebased.includes(it.commit));
+  const main = pushes.findLast(mayHaveChanged) ?? pushes.at(-1);
+  if (main === undefined || pullRequest === null || ledger.entries.some((it) => it.number === pullRequest.number)) return ledger;
+  const version = ledger.version + 1;
+  // The commits of a rebase were traced one by one. So it is not known how much of their combined diff is left.
+  const combined = traceLanding(landing, locate);
+  const isNewest = pushes.at(-1) === ledger.entries.at(-1) && main.lastPresentIn === undefined;
+  const isUntouched = pushes.every((it) => it.content === "whole");
+  const linked: Entry = {
+    ...main,
+    ...(pushes.length > 1 && {
+      changedBy: undefined,
+      loss: undefined,
+      unknownReason: undefined,
+      ...mergeMatches(pushes, main),
+      ...combined,
+      ...(!isNewest && !isUntouched && markTraceUnknown(combined, "notTraced")),
+    }),
+    number: pullRequest.number,
+    commit,
+    pullRequest,
+    state: { ...main.state, sharedWith: excludeOwnCommits(main.state.sharedWith, rebased) },
+    ...(main.version > 0 && { version, firstSuccess: main.firstSuccess && { ...main.firstSuccess, version } }),
+  };
+  return {
+    ...ledger,
+    version,
+    entries: ledger.entries.flatMap((it) => (it === main ? [linked] : pushes.includes(it) ? [] : [it])),
+  };
+}
+
+function excludeOwnCommits(names: readonly string[] | undefined, ownCommits: readonly string[]): readonly string[] | undefined {
+  const others = names?.filter((name) => !ownCommits.some((it) => it.startsWith(name)));
+  return others?.length === 0 ? undefined : others;
+}
+
+function mergeMatches(pushes: readonly Entry[], main: Entry): Pick<Entry, "bundles" | "places" | "pendingMatch" | "details"> {
+  const union = (lists: readonly (readonly string[] | undefined)[]) =>
+    lists.every((it) => it !== undefined) ? [...new Set(lists.flat())] : undefined;
+  const folders = union(pushes.map((it) => it.pendingMatch?.folders));
+  return {
+    bundles: union(pushes.map((it) => it.bundles)),
+    places: pushes.every((it) => isSameValue(it.places, main.places)) ? main.places : undefined,
+    pendingMatch: folders && { ...main.pendingMatch, folders, files: union(pushes.map((it) => it.pendingMatch?.files)) },
+    details: { ...main.details, changes: undefined },
+  };
+}

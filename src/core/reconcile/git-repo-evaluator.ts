@@ -1,0 +1,203 @@
+import type { GitRepoView } from "../fleet/inventory.ts";
+import { getHealthyForMs } from "../gate/gate-durations.ts";
+import { parseRepository } from "../git/parse-repository.ts";
+import { isHistoryRule } from "../notification/resolving/context-conflicts.ts";
+import type { Rule, TargetSet } from "../notification/rule.ts";
+import { createAppClusterLookup } from "../state/app-clusters.ts";
+import { type CoreState, getStageResolver } from "../state/core-state.ts";
+import { getGitCache } from "../state/git-access.ts";
+import { type StageResolver, listStageTargets, addStageTargets } from "../state/stage-resolver.ts";
+import { type RolloutEvaluation, evaluateTargets } from "../verdict/evaluate.ts";
+import type { Rollout } from "../verdict/rollout.ts";
+import { type TargetPartition, unnamedTargetMatch } from "../verdict/scope.ts";
+import { type Stage, getClusterStageName } from "../verdict/stage.ts";
+import { type RolloutMemory, recordBranchHead } from "../verdict/tracking/track.ts";
+import { createStageFilter } from "./counted-stages.ts";
+import { type WorkloadExplainer, createWorkloadExplainer } from "./explain-workloads.ts";
+import { hideForeignCommit } from "./foreign-commit.ts";
+import { EvaluationCache } from "../verdict/clusters/evaluation-cache.ts";
+import { findOfflineAllowance } from "../state/offline-allowance.ts";
+
+interface GitRepoWithRules {
+  /** Its GitRepo has the names of its apps. */
+  readonly view: GitRepoView;
+  readonly memory: RolloutMemory;
+  /** Without rules, only the gauge of failing apps needs a verdict. The gauge alone causes no request to the git host. */
+  readonly rules: readonly Rule[];
+}
+
+/** Which verdict a reader needs. */
+export interface VerdictRequest extends Pick<Rule, "targets" | "target"> {
+  /** False for a gate and for the gauge: nothing of them, not even a text, may depend on reading workloads. */
+  readonly readsWorkloads: boolean;
+  /** Set if only the clusters of some stages count. */
+  readonly isCounted?: ((stage: Stage) => boolean) | undefined;
+}
+
+/** The target of the clusters that do not count. No name of a target has a line break. */
+const uncounted = "\n";
+
+/** One pass over a GitRepo. It judges the GitRepo once for each way in which its readers divide the clusters. */
+export class GitRepoEvaluator {
+  /** The earliest time at which one of the verdicts that were read may change without a new input. */
+  wakeAtMs = Infinity;
+  readonly #state: CoreState;
+  readonly #gitRepo: GitRepoWithRules;
+  readonly #now: number;
+  readonly #explain: WorkloadExplainer;
+  readonly #evaluations = new Map<string, ReadonlyMap<string, RolloutEvaluation>>();
+  /** By the key of the written targets. */
+  readonly #shared = new Map<string, EvaluationCache>();
+
+  constructor(state: CoreState, gitRepo: GitRepoWithRules, now: number) {
+    this.#state = state;
+    this.#gitRepo = gitRepo;
+    this.#now = now;
+    this.#explain = createWorkloadExplainer(state, gitRepo, now);
+  }
+
+  /** The verdict on a rule's target, and the verdict on only those clusters that count for the rule's rollouts. */
+  evaluateRule(rule: Rule): { readonly whole: RolloutEvaluation; readonly counted: RolloutEvaluation } {
+    const request = { targets: rule.targets, target: rule.target, readsWorkloads: getHealthyForMs(rule) === 0 };
+    const resolver = this.getResolver(rule.targets);
+    const whole = this.evaluate(request);
+    if (isHistoryRule(rule)) return { whole, counted: applyOnlyStage(whole, { rule, resolver }) };
+    const isCounted = createStageFilter(rule, resolver.listForTarget(rule.target));
+    return { whole, counted: isCounted === undefined ? whole : this.evaluate({ ...request, isCounted }) };
+  }
+
+  evaluate(request: VerdictRequest): RolloutEvaluation {
+    const { targets, target, isCounted } = request;
+    const resolver = this.getResolver(targets);
+    const found = this.#getEvaluation(request, resolver);
+    this.wakeAtMs = Math.min(this.wakeAtMs, found.wakeAtMs);
+    let verdicts: ReadonlyMap<string, Rollout> | undefined;
+    const stages = {
+      ...resolver.getTargetStages(target, isCounted ?? createStageTargetFilter(request)),
+      clustersOfApp: createAppClusterLookup(this.#state, { view: this.#gitRepo.view, targets, target }),
+      verdicts: () => (verdicts ??= this.#evaluateStages(request, resolver)),
+    };
+    return { ...found, rollout: { ...hideForeignCommit(this.#gitRepo.memory, found.rollout), target, stages } };
+  }
+
+  /** True if the clusters were judged together, and also by their stages. */
+  get hasEvaluatedStages(): boolean {
+    return this.#shared.size > 0 && this.#evaluations.size > 1;
+  }
+
+  getResolver(targets: TargetSet): StageResolver {
+    return getStageResolver(this.#state, this.#gitRepo.view, targets);
+  }
+
+  getPartition(targets: TargetSet): TargetPartition {
+    const { targetMatcher, inventory } = this.#state;
+    const { view, memory } = this.#gitRepo;
+    const { configured = targets } = targets;
+    const resolver = this.getResolver(targets);
+    const matchTarget: TargetPartition["matchTarget"] = (deployment) =>
+      targetMatcher.matchDeployment(configured, { deployment, inventory }, this.#now);
+    // A verdict on a target without clusters costs time, and nobody reads that of the unnamed target beside stages.
+    const isUnused = (name: string) => name === "" && configured !== targets && !resolver.needsUnnamedTarget;
+    return {
+      view,
+      memory,
+      stageResolver: resolver,
+      mayBeOffline: (cluster) => findOfflineAllowance(this.#state, { cluster }, this.#now) !== undefined,
+      targets: targets.targets.flatMap((it) => (isUnused(it.name) ? [] : { ...it, target: it.name })),
+      matchTarget: configured === targets ? matchTarget : resolver.createStageMatcher(targets, matchTarget),
+    };
+  }
+
+  #evaluateStages(
+    { targets: configured, target, readsWorkloads }: VerdictRequest,
+    resolver: StageResolver,
+  ): ReadonlyMap<string, Rollout> {
+    const { clusterStages, hasOthers } = resolver;
+    if (target !== "" || configured.configured !== undefined || clusterStages.length === 0) return new Map();
+    const targets = addStageTargets(configured, clusterStages);
+    const names = hasOthers ? [...clusterStages, ""] : clusterStages;
+    return new Map(names.map((it) => [it, this.evaluate({ targets, target: it, readsWorkloads }).rollout]));
+  }
+
+  #getEvaluation(request: VerdictRequest, resolver: StageResolver): RolloutEvaluation {
+    const { targets, target, isCounted, readsWorkloads } = request;
+    // If all clusters have one stage, the verdict on all of them is that stage's.
+    if (targets.configured?.targets.length === 1 && targets.targets.length === 2 && resolver.onlyStage === target)
+      return this.#getEvaluation({ ...request, targets: targets.configured, target: "" }, resolver);
+    const counted = isCounted && [target, ...resolver.listForTarget(target).map((it) => (isCounted(it) ? it.name : uncounted))];
+    const key = counted === undefined ? targets.key : [targets.key, ...counted].join("\n");
+    const evaluations =
+      this.#evaluations.get(key) ??
+      this.#evaluatePartition(excludeUncounted(this.getPartition(targets), request), this.#getShared(targets, resolver));
+    this.#evaluations.set(key, evaluations);
+    const found = evaluations.get(target);
+    if (found === undefined) throw new Error(`target "${target}" is missing from the rule's target set`);
+    return readsWorkloads ? this.#explain(found, { targets, target, key }) : found;
+  }
+
+  /** Stages have the settings of the unnamed target. So if that is the only written one, all its divisions share their work. */
+  #getShared({ configured, ...own }: TargetSet, { clusterStages }: StageResolver): EvaluationCache | undefined {
+    const { key, targets } = configured ?? own;
+    if (targets.length > 1 || clusterStages.length < 2) return undefined;
+    const shared = this.#shared.get(key) ?? new EvaluationCache(this.#now);
+    this.#shared.set(key, shared);
+    return shared;
+  }
+
+  /**
+   * Judges with the branch's head from the host, which decides cases that Fleet's objects cannot (fleet-facts §1.3). The head is
+   * requested once the commit is applied (is-applied.ts), or if polls cannot confirm a rollback.
+   */
+  #evaluatePartition(partition: TargetPartition, shared: EvaluationCache | undefined): ReadonlyMap<string, RolloutEvaluation> {
+    const { view, memory, rules } = this.#gitRepo;
+    const now = this.#now;
+    const evaluations = evaluateTargets(partition, now, shared);
+    const [first] = evaluations.values();
+    // The question is the same for all targets of the GitRepo.
+    const notBeforeMs = first?.wantsBranchHeadAfterMs ?? null;
+    if (notBeforeMs === null || rules.length === 0) return evaluations;
+    const { repo, branch } = view.gitRepo;
+    const head = getGitCache(this.#state, view.gitRepo).branchHead(
+      { repository: parseRepository(repo), branch },
+      { now, notBeforeMs },
+    );
+    if (head === null) return evaluations;
+    recordBranchHead(memory, head);
+    this.#shared.clear();
+    return evaluateTargets(partition, now);
+  }
+}
+
+/** Returns a test for the stages of a target in a set from `addStageTargets`; undefined if the target has all that it had. */
+function createStageTargetFilter({ targets, target }: VerdictRequest): ((stage: Stage) => boolean) | undefined {
+  const added = targets.configured === undefined ? [] : listStageTargets(targets);
+  if (added.includes(target)) return (it) => getClusterStageName(it) === target;
+  return target === "" && added.length > 0 ? (it) => !added.includes(getClusterStageName(it)) : undefined;
+}
+
+/** Moves the clusters that do not count out of the asked target. They are still judged, because Fleet counts them too. */
+function excludeUncounted(partition: TargetPartition, { target, isCounted }: VerdictRequest): TargetPartition {
+  const { targets, matchTarget, stageResolver: resolver } = partition;
+  if (isCounted === undefined || resolver === undefined) return partition;
+  const elsewhere = { ...unnamedTargetMatch, target: uncounted };
+  return {
+    ...partition,
+    targets: targets.flatMap((it) => (it.target === target ? [it, { ...it, target: uncounted }] : it)),
+    matchTarget: (deployment) => {
+      const match = matchTarget(deployment);
+      return match?.target === target && !isCounted(resolver.getStage(deployment, target)) ? elsewhere : match;
+    },
+  };
+}
+
+/** A history that is not divided by stage still names the one stage that all its clusters give (stage-histories.ts). */
+function applyOnlyStage(
+  evaluation: RolloutEvaluation,
+  { rule, resolver }: { rule: Rule; resolver: StageResolver },
+): RolloutEvaluation {
+  const { rollout } = evaluation;
+  const { app } = rollout.gitRepo;
+  const stage = resolver.onlyStage;
+  if (rule.targets.targets.length > 1 || stage === undefined || app === undefined) return evaluation;
+  return { ...evaluation, rollout: { ...rollout, gitRepo: { ...rollout.gitRepo, app: { ...app, stage } } } };
+}

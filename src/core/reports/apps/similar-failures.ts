@@ -1,0 +1,97 @@
+import { isOnlyEdited } from "../../app/health.ts";
+import { isAppUnsettled, getAppRecordKey } from "../../delivery/stream/reported-apps.ts";
+import { toShortHash } from "../../fleet/short-hash.ts";
+import { compareStageNames } from "../../fleet/stage-names.ts";
+import { limits } from "../../limits.ts";
+import { buildFailureChange, mayFailAgain } from "./alert-change.ts";
+import type { AppChange, AppReportContext, AppInstance } from "./app-report-context.ts";
+import { compareApp } from "./compared-app.ts";
+
+interface DetectionContext {
+  readonly instances: ReadonlyMap<string, AppInstance>;
+  readonly whole: AppReportContext;
+  readonly isReportable: (change: AppChange) => boolean;
+}
+
+/**
+ * Lets the stages of an app that fail in the same way share a message. Their deadlines lie seconds or minutes apart. So once one
+ * has failed, the others count as the verdict on all clusters counts them. Only a failure in `updates` has that effect, so a
+ * stage that the rule refuses never opens another's alert.
+ */
+export function addSimilarFailures(
+  updates: readonly AppChange[],
+  { instances, whole, isReportable }: DetectionContext,
+): readonly AppChange[] {
+  const opening = updates.filter((it) => opensAlert(it) && it.after.clusterStage !== undefined);
+  if (opening.length === 0) return updates;
+  const leaders = new Map(opening.toReversed().map((it) => [it.after.identity.bundle, it]));
+  const byKey = new Map(updates.map((it) => [getAppRecordKey(it.after), it]));
+  const similar = [...instances].flatMap(([key, instance]) => {
+    const [leader, own] = [leaders.get(instance.bundle.facts.name), byKey.get(key)];
+    if (leader === undefined) return [];
+    const change = own?.event === "AppFailed" ? own : anticipateFailure(instance, { leader, whole });
+    return change !== undefined && isSimilarFailure(change, leader) && isReportable(change) ? [change] : [];
+  });
+  // Which stage's deadline comes first is chance. So the earliest stage gives the cause, and apps that fail alike get the same.
+  similar.sort((one, other) => compareStageNames(one.after.clusterStage ?? "", other.after.clusterStage ?? ""));
+  for (const ofApp of Map.groupBy(similar, (it) => it.after.identity.bundle).values())
+    for (const change of ofApp) byKey.set(getAppRecordKey(change.after), copyCause(ofApp[0] ?? change, change));
+  return [...byKey.values()];
+}
+
+function opensAlert({ event, isUpdate }: AppChange): boolean {
+  return event === "AppFailed" && isUpdate !== true;
+}
+
+/** The cause of a failure that no change has brought is made of its clusters, so it differs in each stage. */
+function isSimilarFailure(change: AppChange, leader: AppChange): boolean {
+  const areLater = change.details?.isLater === true && leader.details?.isLater === true;
+  const isSameSeverity = change.after.failure?.harm === leader.after.failure?.harm;
+  return opensAlert(change) && isSameSeverity && (areLater || change.cause === leader.cause);
+}
+
+function copyCause({ cause }: AppChange, change: AppChange): AppChange {
+  const { failure } = change.after;
+  return { ...change, cause, after: { ...change.after, failure: failure && { ...failure, cause } } };
+}
+
+/** The failure of a unit whose own grace period is not over; undefined unless the verdict on all clusters counts it as failed. */
+function anticipateFailure(
+  { bundle, context }: AppInstance,
+  { leader, whole }: { leader: AppChange; whole: AppReportContext },
+): AppChange | undefined {
+  const compared = compareApp(bundle, context);
+  const all = whole.targetBundles.byName.get(bundle.facts.name)?.failed;
+  const hasAlert = compared.reported?.failure !== undefined && isAppUnsettled(compared.reported);
+  const failsAgainWithLeader = compared.before?.stream === leader.before?.stream && mayFailAgain(compared);
+  if (!all?.failure || leader.verdict === undefined || (hasAlert && !failsAgainWithLeader)) return undefined;
+  const { failed, failedNames } = all.clusters;
+  const failing = bundle
+    .clusters()
+    .filter((it) => it.symptom !== undefined && (failed > failedNames.length || failedNames.includes(it.name)));
+  if (failing.length === 0) return undefined;
+  const names = failing.map((it) => it.name).sort();
+  const counts = context.targetBundles.countClusters([bundle.facts.name]);
+  const updatingNames = counts.updatingNames.filter((it) => !names.includes(it));
+  const clusters = {
+    ...counts,
+    failed: names.length,
+    failedNames: names,
+    updating: counts.updating - names.length,
+    updatingNames,
+  };
+  const failure = { ...all.failure, clusters: all.failure.clusters.filter((it) => names.includes(it.cluster)) };
+  const harm = failing.every(isOnlyEdited) ? "edited" : "down";
+  const health = {
+    kind: "failed",
+    verdict: { ...leader.verdict, failure, clusters },
+    commitVerdict: undefined,
+    during: "thisCommit",
+    harm,
+  } as const;
+  const due = {
+    harm,
+    ...(names.length <= limits.listedClustersMax && { clusters: failing.map((it) => toShortHash(it.key)) }),
+  } as const;
+  return buildFailureChange(compared, { health, due }, context);
+}

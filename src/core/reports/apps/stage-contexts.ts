@@ -1,0 +1,61 @@
+import { toAppRecordKey } from "../../delivery/stream/reported-apps.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import { mayBeOnTarget } from "../../verdict/bundles/target-bundles.ts";
+import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
+import { narrowLedgerToStage } from "../changes/cluster-view.ts";
+import { type AppReportContext, type AppInstance, findAppRecord } from "./app-report-context.ts";
+
+// Each stage that clusters give is compared with records of its own, as a target would be. So a filter sees one stage at a time,
+// and a stage that is ill holds no other back. But all share the GitRepo's stream and the keys of its alerts, and what happens
+// to several stages together is one message (batches.ts).
+
+/** Each bundle in each stage that it has, or may have, by `toAppRecordKey`. `whole` is the pass over all clusters. */
+export function collectAppInstances(whole: AppReportContext): ReadonlyMap<string, AppInstance> {
+  const instances = new Map<string, AppInstance>();
+  const getBundle = (key: string) => instances.get(key)?.bundle;
+  const add = (context: AppReportContext, isIncluded: (bundle: TargetBundle) => boolean) => {
+    for (const [name, bundle] of context.targetBundles.byName)
+      if (isIncluded(bundle)) instances.set(toAppRecordKey(name, context.clusterStage), { bundle, context });
+  };
+  for (const [clusterStage, rollout] of whole.rollout.stages?.verdicts() ?? []) {
+    const context = { ...createStageContext(whole, { clusterStage, rollout }), getBundle };
+    add(context, (bundle) => bundle.isOnTarget || (!bundle.isKnown && clusterStage !== "" && mayRemain({ bundle, context })));
+  }
+  // A bundle that no stage has so far is judged on all clusters.
+  const assigned = new Set([...instances.values()].map((it) => it.bundle.facts.name));
+  add({ ...whole, getBundle }, (it) => mayBeOnTarget(it) && !assigned.has(it.facts.name));
+  return instances;
+}
+
+/** True if the receiver knows the bundle in this stage. An app that has got a stage of its own is in none that clusters give. */
+function mayRemain(instance: AppInstance): boolean {
+  const reported = findAppRecord(instance);
+  return (
+    reported !== undefined &&
+    reported.record.isGone !== true &&
+    instance.context.getIdentity(instance.bundle.record).stage === undefined
+  );
+}
+
+function createStageContext(
+  whole: AppReportContext,
+  { clusterStage, rollout }: { clusterStage: string; rollout: Rollout },
+): AppReportContext {
+  const { targetBundles = whole.targetBundles } = rollout;
+  const [stage] = clusterStage === "" ? [] : (rollout.stages?.all ?? []);
+  const affectsStage = ({ places }: Entry, bundle: string) => {
+    const own = places?.[bundle];
+    if (own === undefined) return true;
+    return clusterStage === "" ? own.isExcept === true || own.clusters.length > 0 : own.stages.includes(clusterStage);
+  };
+  let ledger: ReturnType<AppReportContext["ledger"]> | undefined;
+  return {
+    ...whole,
+    rollout,
+    targetBundles,
+    clusterStage,
+    // Only a message needs this.
+    ledger: stage === undefined ? whole.ledger : () => (ledger ??= narrowLedgerToStage(whole.ledger(), stage)),
+    getEntries: (bundle) => whole.getEntries(bundle).filter((it) => affectsStage(it, bundle)),
+  };
+}

@@ -1,0 +1,164 @@
+import { createAppResolver } from "../../app/app-resolver.ts";
+import { summarizeLocations } from "../../app/app-locations.ts";
+import { listDistinctStages, resolveStage } from "../../app/stage.ts";
+import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
+import { type DeliveryState, listStreamsByName } from "../../delivery/stream/state.ts";
+import { type StreamState, buildStreamIdentity, toStreamKey } from "../../delivery/stream/stream.ts";
+import type { GitRepoView } from "../../fleet/inventory.ts";
+import { getClusterKey } from "../../fleet/record-key.ts";
+import { limits } from "../../limits.ts";
+import { buildAlertKey } from "../../message/app-update.ts";
+import { composeEventMessage } from "../../message/compose-event.ts";
+import type { Message } from "../../message/message.ts";
+import type { Rule } from "../../notification/rule.ts";
+import type { Rollout } from "../../verdict/rollout.ts";
+import { type UntargetedBundle, untargetedKeptMs } from "../../verdict/tracking/absences.ts";
+import type { RolloutMemory } from "../../verdict/tracking/memory.ts";
+import { untargetedPrefix } from "../events/event-identity.ts";
+import { getLastReported, reportEvent } from "../events/report-event.ts";
+import { buildAppMessage } from "./app-message.ts";
+import { type AppChange, mayAcceptApp } from "./app-report-context.ts";
+import { groupByRoute } from "./routes.ts";
+import { buildClosingMessage } from "../commits/orphan.ts";
+import { unnamedStage } from "../../verdict/empty-values.ts";
+
+// The apps that Fleet has taken off clusters whose labels or groups changed. By then such a cluster is in another stage or
+// target, or in none. So this news goes by where the cluster was, and each message has a stream of its own, without records.
+
+interface UntargetedContext {
+  readonly rule: Rule;
+  readonly view: GitRepoView;
+  readonly memory: RolloutMemory;
+  /** Any verdict on the GitRepo, for the names of its apps. */
+  readonly rollout: () => Rollout;
+}
+
+/** A Notification that is made or resumed later than this does not get the news. */
+const reportWindowMs = 3_600_000;
+
+/** Reports the apps as removed, or under `untargeted: failure` as failed until their clusters are back. */
+export function reportUntargeted(state: DeliveryState, context: UntargetedContext, now: number): DeliveryEffect[] {
+  const { rule, view, memory } = context;
+  const { gitRepo } = view;
+  const keyPrefix = toStreamKey(buildStreamIdentity(rule, gitRepo, untargetedPrefix));
+  const open = listStreamsByName(state, `${gitRepo.namespace}/${gitRepo.name}`).filter((it) => it.key.startsWith(keyPrefix));
+  const own = memory.absences.untargeted.filter((it) => it.isConfirmed === true && getPreviousTarget(it, rule) === rule.target);
+  const due = [...Map.groupBy(own, (it) => it.sinceMs)].flatMap(([sinceMs, losses]) => {
+    const isOpen = open.some((it) => it.key.startsWith(`${keyPrefix}${sinceMs}/`));
+    return isOpen || now - sinceMs <= reportWindowMs ? buildMessages(losses, context, now) : [];
+  });
+  const isExpired = ({ key }: StreamState) => now - Number.parseInt(key.slice(keyPrefix.length), 10) >= untargetedKeptMs;
+  const ended = open.filter(({ identity }) => due.every((it) => it.subject !== identity.subject));
+  return [
+    ...due.flatMap(({ subject, message }) => {
+      const update = { identity: buildStreamIdentity(rule, gitRepo, subject), rule, message, isNormal: false };
+      return reportEvent(state, update, now).effects;
+    }),
+    ...ended.flatMap((stream) => closeUntargetedStream(state, { stream, rule, isResolved: !isExpired(stream) }, now)),
+  ];
+}
+
+function getPreviousTarget({ former }: UntargetedBundle, rule: Rule): string {
+  return rule.targets.targets.find((it) => former?.targets.includes(it.name))?.name ?? "";
+}
+
+/** One message for the apps that have left the same clusters, and that the rule sends the same way. */
+function buildMessages(losses: readonly UntargetedBundle[], { rule, view, memory, rollout }: UntargetedContext, now: number) {
+  const [{ sinceMs, commit }] = losses as [UntargetedBundle];
+  const event = rule.untargeted === "failure" ? "AppFailed" : "AppRemoved";
+  const apps = createAppResolver(rollout(), {});
+  const lost = [...Map.groupBy(losses, (it) => it.bundleName)].flatMap(([name, places]) => {
+    const bundle = memory.bundlesByName.get(name);
+    const identity = apps.getIdentity(bundle ?? { name });
+    const stageOn = ({ former }: UntargetedBundle) =>
+      resolveStage({
+        target: rule.target,
+        named: identity.stage,
+        cluster: { name: "", isProduction: undefined, ...former?.stage },
+      });
+    const accepted = [...Map.groupBy(places, (it) => JSON.stringify(it.former?.stage)).values()]
+      .filter((same) => mayAcceptApp(rule, { identity, stages: same.slice(0, 1).map(stageOn) }, { type: event }))
+      .flat();
+    const after = { identity, stages: listDistinctStages(accepted.map(stageOn)), serial: 0, landings: [] };
+    const details = { removal: bundle?.keepsResources === true ? "unmanaged" : "uninstalled" } as const;
+    const change = { event, before: undefined, after, cause: "", timing: "due", entries: [], changedBy: "", details } as const;
+    return accepted.length === 0 ? [] : { change, places: accepted };
+  });
+  const key = { ...rollout().key, commit };
+  const base = composeEventMessage(
+    { event, target: rule.target, gitRepo: view.gitRepo, key, startedMs: sinceMs, failure: "" },
+    now,
+  );
+  const sorted = lost.sort((one, other) => (one.change.after.identity.bundle < other.change.after.identity.bundle ? -1 : 1));
+  const groups = Map.groupBy(sorted, (it) => [it.change.details.removal, ...it.places.map(getClusterKey).sort()].join());
+  return [...groups.values()].flatMap((same) => {
+    const clusters = same[0]?.places.map((it) => view.getCluster(it)?.displayName ?? it.clusterName) ?? [];
+    return groupByRoute(
+      same.map((it) => it.change),
+      { base, rule },
+    ).map((changes: readonly AppChange[]) => {
+      const subject = `${untargetedPrefix}${sinceMs}/${changes[0]?.after.identity.bundle}`;
+      return { subject, message: addAlertKey(addClusters(buildAppMessage(changes, { base, rule }), clusters.sort()), subject) };
+    });
+  });
+}
+
+function addClusters(message: Message, clusters: readonly string[]): Message {
+  const { event, apps, appUpdate, rollout } = message;
+  if (apps === undefined || appUpdate === undefined) return message;
+  const withLocations = { ...message, apps: { ...apps, on: summarizeLocations([{ stage: unnamedStage, clusters }]) } };
+  const whose = clusters.length === 1 ? "the cluster's" : "the clusters'";
+  const why = `${whose} labels or groups changed`;
+  if (event === "AppRemoved")
+    return { ...withLocations, appUpdate: { ...appUpdate, remark: `No longer targeted because ${why}` } };
+  const [text, failedNames] = [`uninstalled because ${why}`, clusters.slice(0, limits.namesInDescriptionMax)];
+  const failure = {
+    kind: "cluster",
+    message: text,
+    clusters: failedNames.map((cluster) => ({ cluster, bundle: "", message: text })),
+  } as const;
+  const counts = { ...rollout.clusters, total: clusters.length, failed: clusters.length, failedNames };
+  return {
+    ...withLocations,
+    rollout: { ...rollout, phase: "failed", applied: true, failure, clusters: counts },
+    appUpdate: { ...appUpdate, harm: "down", isLater: true, removal: undefined },
+  };
+}
+
+function addAlertKey(message: Message, subject: string): Message {
+  const { gitRepo, target, appUpdate } = message;
+  const alertKey = buildAlertKey({ gitRepoNamespace: gitRepo.namespace, gitRepoName: gitRepo.name, target }, subject);
+  return appUpdate === undefined ? message : { ...message, appUpdate: { ...appUpdate, alertKey } };
+}
+
+interface StreamClosure {
+  readonly stream: StreamState;
+  readonly rule: Rule | null;
+  /** False if the apps may still be missing: a day has passed, or their GitRepo or destination is gone. */
+  readonly isResolved: boolean;
+}
+
+/** Closes the stream of news that no longer holds. An alert is ended first, whatever `when` says. */
+export function closeUntargetedStream(
+  state: DeliveryState,
+  { stream, rule, isResolved }: StreamClosure,
+  now: number,
+): DeliveryEffect[] {
+  const { identity } = stream;
+  if (rule === null || !identity.subject.startsWith(untargetedPrefix)) return [];
+  const { gitRepo, target, rollout } = buildClosingMessage(stream, { commitResults: [], pullRequests: [] }, now);
+  const base = composeEventMessage({ event: "AppRemoved", target, gitRepo, key: rollout.key, startedMs: now, failure: "" }, now);
+  // The stream does not keep its apps. The GitRepo's name stands for them all, and the subject ends with the first one's Bundle.
+  const listed = [{ name: gitRepo.app?.name ?? gitRepo.name, namespace: "", bundle: identity.subject.split("/").at(-1) ?? "" }];
+  const appNews = { alertKey: "", listed, count: 1, pushes: [], harm: "down" } as const;
+  const closingFields: Pick<Message, "event" | "appUpdate"> = isResolved
+    ? {
+        event: "AppRecovered",
+        appUpdate: { ...appNews, remark: "Its clusters are targeted again, or were removed intentionally" },
+      }
+    : { event: "AppRemoved", appUpdate: { ...appNews, removal: "unreported", remark: "Its clusters were not targeted again" } };
+  const isAlert = getLastReported(stream)?.event !== "AppRemoved" || stream.queue.at(-1)?.endsFailure === true;
+  const closing = isAlert ? { ...rule, when: null } : { ...rule, events: new Set([]) };
+  const message = addAlertKey({ ...base, ...closingFields, endsFailure: true }, identity.subject);
+  return reportEvent(state, { identity, rule: closing, message, isNormal: true }, now).effects;
+}

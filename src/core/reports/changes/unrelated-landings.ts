@@ -1,0 +1,66 @@
+import { getDestinationTraits } from "../../destination/traits.ts";
+import { hasAppScope } from "../../notification/rule.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import type { TargetSnapshot } from "../../pull-requests/entry-state.ts";
+import { anyFolder, mayAffectGitRepo } from "../../pull-requests/folders.ts";
+import { type Ledger, isEntryAbsent, mapEntries } from "../../pull-requests/ledger.ts";
+import { setEntryState } from "../../pull-requests/transitions.ts";
+import type { MessageParams } from "../context.ts";
+import { isWebhook } from "../../destination/kinds.ts";
+import { getBlockingFailure } from "../../app/health.ts";
+import { findUnappliedCommits } from "./unapplied.ts";
+
+// Usually Fleet's ids show whether a landing has changed a GitRepo. They cannot if the GitRepo is new, because all its ids are new,
+// or if it is blocked or has no cluster, because it gets none. Then the files decide, and a landing outside the GitRepo is
+// "unchanged" at once.
+
+type Context = Pick<MessageParams, "rule" | "rollout" | "journal">;
+
+/** Clears the landing of the commit at which a ledger begins, unless it has files in the GitRepo's folders. */
+export function clearInitialUnrelated(ledger: Ledger, snapshot: TargetSnapshot, context: Context): Ledger {
+  // A file outside all apps may be shared. That is too little to cite its author, but too much to write "No changes".
+  const skipsUnchanged = context.rule.unchanged === "skip" || isWebhook(context.rule.config);
+  const staysUnreported = (it: Entry) => skipsUnchanged && it.pendingMatch?.folders.includes(anyFolder) === false;
+  const isUnrelated = (it: Entry) => (it.location === "unclear" ? staysUnreported(it) : !mayAffectGitRepo(it.location));
+  return marksWholeGitRepo(context) ? ledger : markUnchanged(ledger, snapshot, isUnrelated);
+}
+
+/** True while a GitRepo can deploy nothing, and in the attempt after a failed Job, whose ids also show what had been held up. */
+export function isOrWasBlocked(rollout: MessageParams["rollout"]): boolean {
+  return isBlocked(rollout) || rollout.clusters.total === 0 || rollout.followsFailedJob === true;
+}
+
+function isBlocked(rollout: MessageParams["rollout"]): boolean {
+  return rollout.failure?.isStall === true || (!rollout.applied && getBlockingFailure(rollout) !== null);
+}
+
+/** True if a failure has ended with a commit that gave no cluster new work. The journal takes that commit for the fix. */
+function isPresumedFix({ rollout, journal }: Context): boolean {
+  return journal.commits.at(-1)?.isRecovery === true && !rollout.changed;
+}
+
+/** Clears the landings that plainly belong to something else, if they come with a block of the GitRepo, or as a failure ends. */
+export function clearUnrelatedWhileBlocked(ledger: Ledger, snapshot: TargetSnapshot, context: Context): Ledger {
+  const { rollout, journal } = context;
+  const arrivedWhileBlocked =
+    snapshot.commit === rollout.key.commit
+      ? isOrWasBlocked(rollout) || isPresumedFix(context)
+      : isBlocked(rollout) && findUnappliedCommits(journal, rollout)?.has(snapshot.commit) === true;
+  return arrivedWhileBlocked && !marksWholeGitRepo(context)
+    ? markUnchanged(ledger, snapshot, (it) => !mayAffectGitRepo(it.location))
+    : ledger;
+}
+
+/** True if a commit's mark is about more than its own files: about the whole GitRepo, or about a pinned release. */
+function marksWholeGitRepo({ rule, rollout }: Context): boolean {
+  return getDestinationTraits(rule.config.type).marksCommits && (!hasAppScope(rule) || rollout.gitRepo.revision !== "");
+}
+
+function markUnchanged(ledger: Ledger, snapshot: TargetSnapshot, isUnrelated: (entry: Entry) => boolean): Ledger {
+  const version = ledger.version + 1;
+  return mapEntries(ledger, (entry) => {
+    if (entry.impact !== undefined || isEntryAbsent(entry) || !isUnrelated(entry)) return entry;
+    const unchanged = { ...entry, impact: "none", pendingMatch: undefined, firstSuccess: { version, ms: snapshot.ms } } as const;
+    return setEntryState(unchanged, { ...snapshot, status: "unchanged" }, version);
+  });
+}

@@ -1,0 +1,198 @@
+import type { CommitResult, OwnStatus, OwnStatuses } from "../../message/message.ts";
+import { buildEntryStatus } from "../../message/status/own-status.ts";
+import { hasAppScope } from "../../notification/rule.ts";
+import { mayAffectGitRepo } from "../../pull-requests/folders.ts";
+import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
+import { isCommitOpen, type SeenCommit } from "../../delivery/stream/journal.ts";
+import type { Entry } from "../../pull-requests/entry.ts";
+import {
+  changesNoBundle,
+  getCherryPickName,
+  isEntryAbsent,
+  isRollbackPending,
+  isEntryReportable,
+  isEntryOpen,
+  mayHaveChanged,
+  formatEntryName,
+  filterOrAll,
+  isEntrySuccessful,
+} from "../../pull-requests/ledger.ts";
+import { getEntryVerdict } from "../changes/entry-cause.ts";
+import { isEntryWanted, getNumberPrefix } from "../changes/pull-request-updates.ts";
+import type { MessageParams } from "../context.ts";
+import { verdictTexts } from "../../message/sentences/verdict-labels.ts";
+// With `scope: apps`, a stream still follows the whole GitRepo, which gives the order and the messages. But the status of a
+// commit comes from the commit's entry in the ledger. Only a commit that the ledger does not know gets the whole GitRepo's
+// outcome.
+
+type Sources = Pick<MessageParams, "rule" | "rollout" | "journal" | "ledger">;
+
+/** What a commit shows of its own apps; undefined if it gets the outcome of the whole GitRepo. */
+function getCommitStatus(commit: string, sources: Sources): OwnStatus | undefined {
+  const { rule, rollout, journal, ledger } = sources;
+  // A pinned commit is a release, so its status covers all landings that came with it, but none that it took away.
+  const isReleased = (it: Entry) => it.introducedBy === commit && (!isEntryAbsent(it) || it.lastPresentIn === commit);
+  const belongsToCommit = (it: Entry) => it.commit === commit || (rollout.gitRepo.revision !== "" && isReleased(it));
+  const entries = ledger.entries.filter((it) => belongsToCommit(it) && getCherryPickName(it) === undefined);
+  const isUnapplied = commit === rollout.key.commit && rollout.failure !== null && !rollout.applied && !isPartlyApplied(rollout);
+  const isUnrelated = entries.length > 0 && entries.every((it) => it.state.status === "unchanged");
+  if (isUnapplied && !isUnrelated && entries.every((it) => it.state.jobError === undefined)) return undefined;
+  if (entries.some(isRollbackPending)) return undefined;
+  const seenCommit = journal.commits.find((it) => it.commit === commit);
+  const changing = excludeUndone(entries, getNumberPrefix(rule)).filter((it) => !isNoOp(it));
+  if (changing.length === 0)
+    return entries.length === 0 && seenCommit?.change === "some" ? undefined : getNoOpStatus(commit, sources);
+  // A release that contains the change which broke Fleet's Job shows that failure, and not "Blocked".
+  const statuses = filterOrAll(changing, ({ state }) => state.status === "failed" && state.jobError !== undefined).map((it) =>
+    getEntryStatus(it, { isCurrent: commit === rollout.key.commit }, sources),
+  );
+  return worstFirst.flatMap((state) => statuses.findLast((it) => it.state === state) ?? [])[0];
+}
+
+const worstFirst = ["failure", "error", "pending", "success"] as const;
+
+/** Leaves out the landings of a commit that lost their lines to another of them. That commit never asked for these lines to run. */
+function excludeUndone(entries: readonly Entry[], numberPrefix: string): readonly Entry[] {
+  const names = new Set(entries.map((it) => formatEntryName(it, numberPrefix)));
+  return filterOrAll(entries, (it) => !(hasEndedWithoutSuccess(it) && it.state.by?.some((name) => names.has(name)) === true));
+}
+
+/** True if the landing has ended without a success, as by a revert. */
+function hasEndedWithoutSuccess({ state }: Entry): boolean {
+  return !isEntryOpen(state) && !isEntrySuccessful(state);
+}
+
+/** Under `unchanged: skip`, a landing that has left the target as it was only corrects a status that its commit already has. */
+function getEntryStatus(entry: Entry, { isCurrent }: { isCurrent: boolean }, { rule, rollout }: Sources): OwnStatus {
+  const status = buildEntryStatus(entry, { verdict: getEntryVerdict(entry, rollout), isCurrent });
+  if (rule.unchanged !== "skip" || !showsNoChange(entry)) return status;
+  return { ...status, overwrites: status.state === "pending" ? "pending" : "unsuccessful" };
+}
+
+/**
+ * True if the landing is no change for the target. A change and its inverse in one rollout also leave Fleet's ids as they were.
+ * The first never runs, and the second only if its app does. So these wait for their word from the ledger.
+ */
+function isNoOp(entry: Entry): boolean {
+  const mayBeHidden = entry.isEvaluatedInGroup === true && entry.location === "inside";
+  return mayBeHidden ? entry.state.status === "unchanged" : showsNoChange(entry) && !hasEndedWithoutSuccess(entry);
+}
+
+/** True if no app of the target has changed with the landing, or its files say that none will. */
+function showsNoChange(entry: Entry): boolean {
+  if (entry.state.status === "rolledBack") return false;
+  return entry.state.status === "unchanged" || !mayHaveChanged(entry) || changesNoBundle(entry);
+}
+
+function getNoOpStatus(commit: string, { rule, rollout, journal, ledger }: Sources): OwnStatus | undefined {
+  const seenCommit = journal.commits.find((it) => it.commit === commit);
+  const entries = ledger.entries.filter((it) => it.commit === commit);
+  const isImpactKnown = (it: Entry) =>
+    !isEntryOpen(it.state) || it.impact === "none" || (it.impact === "own" && it.pendingMatch === undefined);
+  const isKnown = entries.length === 0 ? seenCommit?.change === "none" : entries.every(isImpactKnown);
+  // Until Fleet's commit is confirmed, Fleet's ids may belong to another commit.
+  const isSettled = commit !== rollout.key.commit || rollout.targetBundles?.isSettled === true;
+  const showsOutcome =
+    seenCommit !== undefined && seenCommit.shows !== "" && seenCommit.shows !== "ended" && !isCommitOpen(seenCommit);
+  const isSkipped = rule.unchanged === "skip" && !showsOutcome;
+  if (isKnown && (isSettled || entries.some((it) => !isEntryOpen(it.state)))) return getNoChangesStatus(isSkipped);
+  // Without clusters Fleet shows nothing of a change, and the status of the whole GitRepo says why.
+  if (rollout.applied && rollout.clusters.total === 0) return undefined;
+  return {
+    state: "pending",
+    description: "Waiting for Fleet to apply this commit",
+    overwrites: isSkipped ? "pending" : "unlessSuccess",
+  };
+}
+
+/** Even a commit that is skipped may show something: a failed Job holds a change up before Fleet can show that it is none. */
+function getNoChangesStatus(isSkipped: boolean): OwnStatus {
+  return {
+    state: "success",
+    description: verdictTexts.unchanged.label,
+    overwrites: isSkipped ? "unsuccessful" : "unlessSuccess",
+  };
+}
+
+/** What the journal notes of a commit that has got this status. */
+export function toShownState({ state, isRolledBack }: OwnStatus): SeenCommit["shows"] {
+  return isRolledBack === true ? "rolledBack" : state === "pending" ? "pending" : "ended";
+}
+
+/** True if Fleet's commit has an outcome of its own, and does not show it yet. */
+export function isAppOutcomeDue(sources: Sources): boolean {
+  const seenCommit = hasAppScope(sources.rule) && !sources.rollout.confirming ? sources.journal.commits.at(-1) : undefined;
+  if (seenCommit === undefined || !(isCommitOpen(seenCommit) || (seenCommit.shows === "" && sources.rule.unchanged !== "skip")))
+    return false;
+  return (getCommitStatus(seenCommit.commit, sources)?.state ?? "pending") !== "pending";
+}
+
+/** With `scope: apps`, keeps only the results of commits whose status needs a write. No commit shares the outcome of other apps. */
+export function filterResultsByApp(commitResults: readonly CommitResult[], sources: Sources): readonly CommitResult[] {
+  if (!hasAppScope(sources.rule)) return commitResults;
+  return commitResults.filter(({ commit, result }) => {
+    if (result === "rolledBack") return !sources.ledger.entries.some((it) => it.commit === commit && isRevertedFailure(it));
+    const { shows } = sources.journal.commits.find((it) => it.commit === commit) ?? {};
+    const own = getCommitStatus(commit, sources);
+    // The ledger may have forgotten a commit that has its outcome.
+    return own === undefined ? shows !== "ended" : shows !== toShownState(own);
+  });
+}
+
+/** Its commit is red already, and "Reverted by" stays true during a rollback. */
+function isRevertedFailure({ state }: Entry): boolean {
+  return state.status === "reverted" && state.hasFailed === true;
+}
+
+/** The value of `Message.own`. */
+export function buildAppStatuses(params: MessageParams): OwnStatuses | undefined {
+  const { rule, rollout, journal, ledger, received, commitResults } = params;
+  if (!hasAppScope(rule)) return undefined;
+  const isWanted = (it: Entry) => isEntryWanted(it, rule) || mayAffectGitRepo(it.location);
+  const updated = ledger.entries.filter(
+    (it) => it.version > received.reportedVersion && it.state.status !== "open" && isWanted(it),
+  );
+  const waiting = ledger.entries.filter((it) => it.state.status === "open" && !isNoOp(it) && !isEntryAbsent(it));
+  const slow = new Set(
+    waiting.filter((it) => it.version > received.reportedVersion && isEntryReportable(it)).map((it) => it.commit),
+  );
+  const marked = new Set(journal.commits.filter(isCommitOpen).map((it) => it.commit));
+  const due = new Set([
+    ...updated.map((it) => it.commit),
+    ...slow,
+    ...waiting.map((it) => it.commit).filter((it) => marked.has(it)),
+    ...commitResults.flatMap((it) => (it.result === "rolledBack" ? [] : it.commit)),
+    rollout.key.commit,
+  ]);
+  const order = new Set([...ledger.entries.map((it) => it.commit), ...due]);
+  const all = [...order].flatMap((commit) => {
+    const status = due.has(commit) || waiting.some((it) => it.commit === commit) ? getCommitStatus(commit, params) : undefined;
+    if (status === undefined) return [];
+    // An earlier commit keeps its pending text, unless its own apps have news.
+    const keepsText =
+      status.state === "pending" && status.overwrites !== "pending" && commit !== rollout.key.commit && !slow.has(commit);
+    return [{ ...status, commit, ...(keepsText && { overwrites: "unlessPending" as const }) }];
+  });
+  // A commit that Fleet skipped needs a pending status only once a later commit has an outcome. Without a status, the `wait`
+  // command would take that outcome for the skipped commit's.
+  const lastOutcome = all.findLastIndex(
+    (it) => it.state !== "pending" && it.overwrites !== "pending" && it.overwrites !== "unsuccessful",
+  );
+  return {
+    commits: all.filter((it, index) => due.has(it.commit) || index < lastOutcome),
+    heads: buildHeadStatuses(updated, params),
+  };
+}
+
+function buildHeadStatuses(updated: readonly Entry[], sources: Sources): OwnStatuses["heads"] {
+  const isSkipped = sources.rule.unchanged === "skip";
+  // A change that was held up comes with a later commit.
+  const mayShowStatus = (it: Entry) => !showsNoChange(it) || (it.impact === "own" && it.introducedBy !== it.commit);
+  const reported = updated.filter((it) => it.number !== 0 && (!isSkipped || mayShowStatus(it)));
+  return new Map(
+    reported.map((it) => [
+      it.number,
+      isNoOp(it) ? getNoChangesStatus(isSkipped) : getEntryStatus(it, { isCurrent: false }, sources),
+    ]),
+  );
+}

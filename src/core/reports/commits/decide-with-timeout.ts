@@ -1,0 +1,48 @@
+import { getDestinationTraits } from "../../destination/traits.ts";
+import type { UnknownResult } from "../../git/relation.ts";
+import { emptyLedger } from "../../pull-requests/ledger.ts";
+import { predictReceived } from "../../delivery/stream/received.ts";
+import { type DecisionInput, type ReportDecision, decideReport } from "./decide.ts";
+import type { GraphWithDeadline } from "../git-deadline.ts";
+import type { CommitGraph } from "../../state/commit-graph.ts";
+
+/** How long a message waits for its details. With learning the order, storing and sending, it is at most a minute late. */
+const detailsTimeoutMs = 45_000;
+
+/**
+ * Decides like `decideReport`, but limits the wait for details such as pull requests. If the git host does not give them in time,
+ * the message is sent without them. The ledger does not advance meanwhile, so its pull requests are news when the host answers.
+ */
+export function decideWithTimeout(
+  input: DecisionInput,
+  graph: GraphWithDeadline,
+  now: number,
+): { readonly decision: ReportDecision; readonly isMissingDetails: boolean } {
+  const { stream, rule, isBehind } = input;
+  const complete = decideReport(input, graph, now);
+  if (complete.kind !== "awaitDetails") return { decision: complete, isMissingDetails: isBehind };
+  const dueMs = Math.min(stream.awaitsDetailsSinceMs, now) + detailsTimeoutMs;
+  const mayRespondSoon = graph.guessed === undefined && graph.areLandingsDenied?.() !== true;
+  if (now < dueMs && mayRespondSoon) return { decision: { ...complete, wakeAtMs: dueMs }, isMissingDetails: true };
+
+  // A comment needs only the number of its pull request, and is of no use without that.
+  const { keepsRow } = getDestinationTraits(rule.config.type);
+  const details: CommitGraph = {
+    ...graph,
+    relation: (base, head) => giveUpIfPending(graph.relation(base, head)),
+    landings: (base, head) => giveUpIfPending(graph.landings(base, head)),
+    ...(keepsRow && { pullRequest: (number) => giveUpIfPending(graph.pullRequest(number)) }),
+  };
+  const partial = decideReport({ ...input, details }, graph, now);
+  if (partial.kind !== "awaitDetails" || keepsRow) return { decision: partial, isMissingDetails: true };
+
+  const ledger = { ...emptyLedger, version: predictReceived(stream, rule).reportedVersion };
+  const bare = decideReport({ ...input, details, ledger, pullRequestsPending: true }, graph, now);
+  // A message that the rule refuses without its pull requests may be wanted with them.
+  const wakeAtMs = bare.kind === "nothing" ? bare.wakeAtMs : Infinity;
+  return { decision: bare.kind === "say" ? bare : { ...complete, wakeAtMs }, isMissingDetails: true };
+}
+
+export function giveUpIfPending<Result>(result: Result | UnknownResult): Result | "unknownEver" {
+  return result === "unknownYet" ? "unknownEver" : result;
+}

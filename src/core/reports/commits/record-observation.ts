@@ -1,0 +1,85 @@
+import { setFailingBundles } from "../../delivery/stream/received.ts";
+import type { DecisionContext } from "./execute-decision.ts";
+import { pruneFailingBundles } from "../changes/failure-focus.ts";
+import type { ReportDecision } from "./decide.ts";
+import { getDestinationTraits } from "../../destination/traits.ts";
+import { type Journal, isQuietJournalStep, markOutcomeSkipped } from "../../delivery/stream/journal.ts";
+import { type DeliveryState, getStreamFlushMs, markUnsaved } from "../../delivery/stream/state.ts";
+import { toAttemptId } from "../../delivery/stream/receiver-position.ts";
+import type { GraphWithDeadline } from "../git-deadline.ts";
+import { advanceJournalTip } from "./tip.ts";
+import { recordFilteredSuccess } from "./running-unreported.ts";
+import type { MessageParams } from "../context.ts";
+import { recordJournal, recordLedger, setStreamOrigin, recordRolloutMemory } from "../../delivery/stream/observed.ts";
+import { isSameExceptProgress } from "../../verdict/tracking/stored-memory.ts";
+import { acknowledgementFlushMs, lazyFlushMs } from "../../delivery/stream/delivery.ts";
+import { limits } from "../../limits.ts";
+
+interface ContextWithMemory extends DecisionContext {
+  readonly memory: string;
+}
+
+interface ObservationContext extends ContextWithMemory, Pick<MessageParams, "journal" | "ledger"> {
+  readonly timedGraph: GraphWithDeadline;
+}
+
+/** Records in the stream what this pass has seen, whether or not a message is sent, and says how soon that must be stored. */
+export function recordObservation(state: DeliveryState, context: ObservationContext, now: number): void {
+  const { stream, rule, rollout, memory, journal, ledger, decision, timedGraph } = context;
+  const isFilteredOut = rollout.phase !== "deploying" && decision.kind === "nothing" && decision.reason === "notAsked";
+  const seen = isFilteredOut ? markOutcomeSkipped(journal) : journal;
+  const quietMs = getQuietFlushMs(context, seen);
+  recordRollout(state, { stream, rule, rollout, memory, decision, quietMs }, now);
+  // An unconfirmed commit may come from a late git webhook, so it is not added to the stream's journal.
+  if (decision.kind === "unconfirmed" || isSuspendedOrBaseline(decision)) return;
+  // A new tip is no reason to write sooner, because the stored one stays true.
+  const kept = getDestinationTraits(rule.config.type).marksCommits ? advanceJournalTip(seen, timedGraph) : seen;
+  if (kept === stream.journal && ledger === stream.ledger) return;
+  recordJournal(stream, kept);
+  recordLedger(stream, ledger);
+  markUnsaved(state, stream, { isUrgent: false, flushMs: quietMs ?? getStreamFlushMs(stream), now });
+}
+
+/** How long this pass may stay unsaved if it is about a commit that has changed nothing so far; null for any other pass. */
+function getQuietFlushMs({ stream, rollout, memory, decision }: ContextWithMemory, journal: Journal): number | null {
+  const sendsNothing = "wakeAtMs" in decision && stream.queue.length === 0;
+  if (!sendsNothing || !isQuietJournalStep(stream.journal, journal)) return null;
+  if (memory === "") return lazyFlushMs;
+  // The GitRepo's memory contains the deadlines, and the `explain` command reads there that the commit was confirmed.
+  if (rollout.phase !== "ready") return limits.storedSinceMs;
+  return journal.attempt === stream.journal.attempt ? lazyFlushMs : null;
+}
+
+/** Records a success that the rule did not ask for, the stream's first commit, and the GitRepo's memory. */
+function recordRollout(
+  state: DeliveryState,
+  { stream, rule, rollout, memory, decision, quietMs }: ContextWithMemory & { readonly quietMs: number | null },
+  now: number,
+): void {
+  const saveWithin = (flushMs: number | null) =>
+    markUnsaved(state, stream, { isUrgent: false, flushMs: flushMs ?? acknowledgementFlushMs, now });
+  const isFilteredSuccess = rollout.phase === "ready" && decision.kind === "nothing" && decision.reason === "notAsked";
+  if (isFilteredSuccess && recordFilteredSuccess({ stream, rule, rollout })) saveWithin(quietMs);
+  const failing = pruneFailingBundles({ stream, rule, rollout });
+  if (failing !== undefined) {
+    setFailingBundles(stream, failing);
+    saveWithin(null);
+  }
+  if (stream.origin === "" && !isSuspendedOrBaseline(decision)) {
+    setStreamOrigin(stream, rollout.key.commit);
+    // Urgent: after a restart without `origin`, the outcome would look old and would not be reported.
+    markUnsaved(state, stream, { isUrgent: true, now });
+  }
+  if (stream.rolloutMemory !== memory) {
+    // After a success, the only progress is a further poll by Fleet. The next process sees that poll too, so saving can wait.
+    const progressMs =
+      quietMs ?? (rollout.phase === "ready" && stream.journal.attempt === toAttemptId(rollout.key) ? lazyFlushMs : null);
+    saveWithin(progressMs !== null && isSameExceptProgress(stream.rolloutMemory, memory) ? progressMs : null);
+    recordRolloutMemory(stream, memory);
+  }
+}
+
+/** True if the rollout is suspended, or is seen for the first time and may have settled long ago. */
+function isSuspendedOrBaseline(decision: ReportDecision): boolean {
+  return decision.kind === "nothing" && (decision.reason === "firstSight" || decision.reason === "suspended");
+}

@@ -1,0 +1,111 @@
+import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
+import { type ReceiverPosition, isAttemptAt } from "../../delivery/stream/receiver-position.ts";
+import { type StreamIdentity, toStreamKey } from "../../delivery/stream/stream.ts";
+import type { GitRepoRecord } from "../../fleet/record.ts";
+import { limits } from "../../limits.ts";
+import { mayAcceptEvent, setAcceptedStages } from "../../message/rule-filter.ts";
+import { composeEventMessage } from "../../message/compose-event.ts";
+import type { Message } from "../../message/message.ts";
+import { shortenSha } from "../../message/sentences/names.ts";
+import type { Rule } from "../../notification/rule.ts";
+import { behindEvents } from "../../notification/schema/destination-events.ts";
+import { mayBeLateWebhook } from "../../verdict/desired-commit.ts";
+import type { RolloutMemory } from "../../verdict/tracking/memory.ts";
+import { recordBehind } from "../../verdict/tracking/track.ts";
+import type { CoreState } from "../../state/core-state.ts";
+import { getPollingDelayMs, shouldFollowBranch, watchBranchHead } from "./branch-watch.ts";
+import { buildBehindIdentity } from "./event-identity.ts";
+import { type StageLookup, getLastReported, buildJoinCriteria, reportOrRecordEvent } from "./report-event.ts";
+import type { BranchHead } from "../../verdict/tracking/known-commits.ts";
+import { getTrackedRef } from "../../fleet/tracked-ref.ts";
+
+interface TrackedGitRepo {
+  readonly gitRepo: GitRepoRecord;
+  readonly memory: RolloutMemory;
+}
+
+/** A rule that asks for these events. `reported` is the last news in its stream; null if it has none. */
+interface Subscriber {
+  readonly rule: Rule;
+  readonly identity: StreamIdentity;
+  readonly isKnown: boolean;
+  readonly reported: ReceiverPosition | null;
+}
+
+export function wantsBehindEvents(rule: Rule): boolean {
+  return behindEvents.some((it) => mayAcceptEvent(rule, { type: it }));
+}
+
+/**
+ * Reports `GitRepoBehind` if the host shows another head than Fleet's commit, and does so again after the next poll was due and
+ * `errorGrace` has passed. Each new commit in Fleet begins that time anew, so a busy branch that Fleet follows is never behind.
+ * `GitRepoCaughtUp` ends it. Only the unnamed target's rule reports them. Returns when to call again even if nothing changes.
+ */
+export function reportBehind(
+  state: CoreState,
+  { rules, getStages, ...subject }: TrackedGitRepo & { rules: readonly Rule[]; getStages: StageLookup },
+  now: number,
+): { wakeAtMs: number; effects: DeliveryEffect[] } {
+  const { gitRepo, memory } = subject;
+  const subscribers = rules
+    .filter((it) => it.target === "" && wantsBehindEvents(it))
+    .map((it) => toSubscriber(state, it, gitRepo));
+  const isExpected = subscribers.length > 0 && shouldFollowBranch(gitRepo);
+  const isOpen = subscribers.some((it) => it.isKnown);
+  const neededMs = [...subscribers.map((it) => getOverdueMs(it.rule, subject)), ...(isOpen ? [memory.startedMs] : [])];
+  const { head, wakeAtMs } =
+    isExpected || isOpen ? watchBranchHead(state, { ...subject, neededMs }, now) : { head: null, wakeAtMs: Infinity };
+  const isUnknown = isExpected && head === null;
+  const hasChanged = !isUnknown && recordBehind(memory, isExpected && head?.sha !== memory.key?.commit, now);
+  const effects = subscribers.flatMap((subscriber) => {
+    const bare = buildBehindMessage(subscriber, { ...subject, head }, now);
+    const message = bare && setAcceptedStages(subscriber.rule, bare, getStages(subscriber.rule));
+    const joinCriteria = buildJoinCriteria(gitRepo, { fact: getTrackedRef(gitRepo), sinceMs: memory.behindMs });
+    return reportOrRecordEvent(
+      state.delivery,
+      { ...subscriber, message, isNormal: message?.event !== "GitRepoBehind", joinCriteria },
+      now,
+    );
+  });
+  // The memory is stored when the GitRepo is judged next.
+  return { wakeAtMs: hasChanged ? now : wakeAtMs, effects };
+}
+
+function toSubscriber({ delivery }: CoreState, rule: Rule, gitRepo: GitRepoRecord): Subscriber {
+  const identity = buildBehindIdentity(rule, gitRepo);
+  const stream = delivery.streams.get(toStreamKey(identity));
+  if (stream?.gitRepoUid !== gitRepo.uid) return { rule, identity, isKnown: stream !== undefined, reported: null };
+  return { rule, identity, isKnown: true, reported: getLastReported(stream) };
+}
+
+/** The time from which another head is news; Infinity if no other head is known. */
+function getOverdueMs({ timing }: Rule, { gitRepo, memory }: TrackedGitRepo): number {
+  return memory.behindMs + getPollingDelayMs(gitRepo) + Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
+}
+
+/**
+ * GitRepoBehind or GitRepoCaughtUp; null if it is uncertain whether Fleet is behind. A state that was reported keeps its commit,
+ * so that a later push is no news.
+ */
+function buildBehindMessage(
+  { rule, reported }: Subscriber,
+  subject: TrackedGitRepo & { head: BranchHead | null },
+  now: number,
+): Message | null {
+  const { gitRepo, memory, head } = subject;
+  const shown = memory.key?.commit ?? "";
+  const content = { target: "", gitRepo, key: memory.key };
+  const hasMoved = reported !== null && !isAttemptAt(reported.attempt, shown);
+  if (head !== null && head.requestedMs >= getOverdueMs(rule, subject)) {
+    const state = shown === "" ? "it has no commit yet" : `it is still on ${shortenSha(shown)}`;
+    const failure = `${state}; check Fleet's webhook and its gitjob controller`;
+    const message = composeEventMessage({ ...content, event: "GitRepoBehind", startedMs: memory.behindMs, failure }, now);
+    const commit = reported?.event === "GitRepoBehind" && !hasMoved ? reported.commit : head.sha;
+    return { ...message, commit, previousCommit: shown, relation: "unknownEver" };
+  }
+  // A busy branch may always be one push ahead. A new commit shows that Fleet follows, unless it may come from a late webhook.
+  const follows = head !== null && (head.sha === shown || (hasMoved && !mayBeLateWebhook(shown, gitRepo)));
+  if (!follows && gitRepo.revision === "") return null;
+  const message = composeEventMessage({ ...content, event: "GitRepoCaughtUp", startedMs: now, failure: "" }, now);
+  return reported?.event === "GitRepoCaughtUp" ? { ...message, commit: reported.commit } : message;
+}

@@ -1,0 +1,294 @@
+import { describe, expect, test } from "vitest";
+import { newCoreState } from "../../state/core-state.ts";
+import { allowAnyRepository } from "../../notification/resolving/repository-policy.ts";
+import { getNextStepMs, step, type CoreInput } from "../../step.ts";
+import type { DeliveryDocument } from "../../delivery/stream/delivery-document.ts";
+import { projectCluster } from "../../fleet/project-cluster.ts";
+
+const startMs = Date.UTC(2026, 10, 23);
+const minutes = (count: number) => count * 60_000;
+
+const hook = (fields: object = {}) => ({
+  name: "pager",
+  events: ["ClusterOffline", "ClusterOnline"],
+  webhook: { url: "https://pager.example.com" },
+  ...fields,
+});
+const notification = (spec: object): CoreInput => {
+  const metadata = { name: "clusters", namespace: "fleet-default", generation: 1 };
+  return {
+    kind: "notification",
+    change: { kind: "put", object: { apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata, spec } },
+  };
+};
+const suspended = (isSuspended: boolean) => notification({ destinations: [hook()], suspend: isSuspended });
+const removed: CoreInput = {
+  kind: "notification",
+  change: { kind: "remove", notification: { kind: "Notification", namespace: "fleet-default", name: "clusters" } },
+};
+const cluster = (name: string, lastSeenMs: number, labels: object = {}): CoreInput => {
+  const metadata = { uid: name, namespace: "fleet-default", name, labels };
+  const record = projectCluster({ metadata, status: { agent: { lastSeen: new Date(lastSeenMs).toISOString() } } });
+  if (record === null) throw new Error("no cluster");
+  return { kind: "fleet", change: { kind: "put", record } };
+};
+
+interface Setting {
+  readonly shard?: string;
+  readonly spec?: object;
+  readonly documents?: readonly DeliveryDocument[];
+  readonly now?: number;
+  readonly clusters?: readonly CoreInput[];
+  readonly watchedUntilMs?: number;
+}
+
+/** A core whose saves succeed and whose sends are delivered at once. */
+class Player {
+  readonly reported: string[] = [];
+  readonly sequences: number[] = [];
+  readonly stored = new Map<string, DeliveryDocument>();
+  now = startMs;
+  isReceiverDown = false;
+  /** Set to a list: the requests that the receiver has not answered, by their streams. */
+  unanswered: string[] | null = null;
+  #state;
+
+  constructor({ shard = "", spec = { destinations: [hook()] }, documents = [], now = startMs, clusters = [], ...more }: Setting) {
+    const { watchedUntilMs = Infinity } = more;
+    this.#state = newCoreState({ shard, repositoryPolicy: allowAnyRepository });
+    this.now = now;
+    this.feed({ kind: "loaded", documents }, notification(spec), ...clusters, { kind: "synced" });
+    this.feed({ kind: "watched", span: { fromMs: now, untilMs: watchedUntilMs } });
+  }
+
+  feed(...inputs: readonly CoreInput[]): void {
+    for (const effect of step(this.#state, inputs, this.now)) {
+      if (effect.kind === "save") {
+        this.stored.set(effect.document.name, effect.document);
+        this.feed({ kind: "saved", namespace: effect.document.namespace, name: effect.document.name });
+      } else if (effect.kind === "send") {
+        const { message, stream, rule } = effect.send;
+        if (this.unanswered !== null || this.isReceiverDown) {
+          if (this.unanswered === null) this.refuse(stream);
+          else this.unanswered.push(stream);
+          continue;
+        }
+        this.reported.push(`${message.event} ${message.cluster?.name} by ${rule.target || "all"}`);
+        this.sequences.push(message.sequence);
+        this.feed({ kind: "sent", stream, outcome: { kind: "delivered" } });
+      }
+    }
+  }
+
+  refuse(stream: string): void {
+    this.feed({ kind: "sent", stream, outcome: { kind: "retry", notBeforeMs: 0, endpointUntilMs: 0, reason: "503" } });
+  }
+
+  get checkedMs(): number {
+    return this.#state.clusterWatch.checkedMs;
+  }
+
+  get streams(): readonly string[] {
+    return [...this.#state.delivery.streams.keys()].map((it) => it.split(":").at(-1) ?? "");
+  }
+
+  /** Lets time pass, waking whenever something is due. */
+  until(ms: number): void {
+    let wakes = 0;
+    for (let due = getNextStepMs(this.#state); due <= ms; due = getNextStepMs(this.#state)) {
+      wakes += 1;
+      if (wakes > 1_000) throw new Error(`it is woken again and again, at ${due - startMs} ms`);
+      this.now = Math.max(due, this.now + 1);
+      this.feed();
+    }
+    this.now = ms;
+    this.feed();
+  }
+}
+
+describe("clusters that go offline and come back", () => {
+  test("offline (45 min without a check-in) and online are sent once each; a later stream has higher sequence numbers", () => {
+    const player = new Player({ clusters: [cluster("c1", startMs)] });
+    player.until(startMs + minutes(44));
+    expect(player.reported).toEqual([]);
+    player.until(startMs + minutes(120));
+    expect(player.reported).toEqual(["ClusterOffline c1 by all"]);
+    player.feed(cluster("c1", player.now));
+    player.until(player.now + minutes(1));
+    player.feed(cluster("c1", player.now));
+    player.until(player.now + minutes(1));
+    expect(player.reported).toEqual(["ClusterOffline c1 by all", "ClusterOnline c1 by all"]);
+    expect(player.streams).toEqual(["clusters"]);
+    player.until(player.now + minutes(60));
+    expect(player.reported.at(-1)).toBe("ClusterOffline c1 by all");
+    expect(player.sequences).toEqual(player.sequences.toSorted((one, other) => one - other));
+    expect(new Set(player.sequences).size).toBe(3);
+  });
+
+  test("a message that fails after the cluster has come back is not retried", () => {
+    const player = new Player({ clusters: [cluster("c1", startMs)] });
+    const waiting: string[] = [];
+    player.unanswered = waiting;
+    player.until(startMs + minutes(46));
+    player.feed(cluster("c1", player.now));
+    player.until(player.now + 5_000);
+    player.unanswered = null;
+    waiting.forEach((stream) => player.refuse(stream));
+    player.until(player.now + minutes(10));
+    expect(player.reported).toEqual(["ClusterOnline c1 by all"]);
+  });
+
+  test("first sight: an offline cluster is only remembered, and its return is reported", () => {
+    const player = new Player({ clusters: [cluster("c1", startMs - minutes(600)), cluster("new", 0)] });
+    player.until(startMs + minutes(120));
+    expect(player.reported).toEqual([]);
+    player.feed(cluster("c1", player.now));
+    player.until(player.now + minutes(1));
+    expect(player.reported).toEqual(["ClusterOnline c1 by all"]);
+  });
+
+  test.each([
+    ["suspended", suspended(true)],
+    ["gone", removed],
+  ])("clusters that came back or went offline while the Notification was %s are reported when it resumes", (_, silence) => {
+    const player = new Player({ clusters: [cluster("c1", startMs), cluster("c2", startMs + minutes(30))] });
+    player.until(startMs + minutes(60));
+    player.feed(silence);
+    player.feed(cluster("c1", player.now));
+    player.until(startMs + minutes(90));
+    expect(player.reported).toEqual(["ClusterOffline c1 by all"]);
+    player.feed(suspended(false));
+    player.until(player.now + minutes(1));
+    expect(player.reported.slice(1)).toEqual(["ClusterOnline c1 by all", "ClusterOffline c2 by all"]);
+  });
+
+  test("a Notification that was gone for more than a day starts at first sight", () => {
+    const player = new Player({ clusters: [cluster("c1", startMs)] });
+    player.until(startMs + minutes(60));
+    player.feed(removed);
+    player.until(startMs + minutes(61));
+    player.until(startMs + minutes(27 * 60));
+    expect(player.streams).toEqual([]);
+    player.feed(suspended(false));
+    player.until(player.now + minutes(60));
+    expect(player.reported).toEqual(["ClusterOffline c1 by all"]);
+  });
+
+  test("after a restart nothing is sent twice, and silent agents get one more interval to check in", () => {
+    const first = new Player({ clusters: [cluster("c1", startMs), cluster("c2", startMs + minutes(110))] });
+    first.until(startMs + minutes(120));
+    expect(first.reported).toEqual(["ClusterOffline c1 by all"]);
+    const now = startMs + minutes(300);
+    const clusters = [cluster("c1", startMs), cluster("c2", startMs + minutes(110))];
+    const second = new Player({ documents: [...first.stored.values()], now, clusters });
+    second.until(now + minutes(14));
+    expect(second.reported).toEqual([]);
+    second.until(now + minutes(16));
+    expect(second.reported).toEqual(["ClusterOffline c2 by all"]);
+  });
+
+  test("after the system clock was set back, a cluster that checks in by that clock is not offline", () => {
+    const player = new Player({ clusters: [cluster("c1", startMs), cluster("c2", startMs)] });
+    player.until(startMs + minutes(10));
+    const aheadMs = minutes(120);
+    player.now += aheadMs;
+    player.feed({ kind: "clock", aheadMs });
+    for (let passed = 15; passed <= 120; passed += 15) {
+      player.until(startMs + minutes(passed) + aheadMs);
+      player.feed(cluster("c1", startMs + minutes(passed)));
+    }
+    expect(player.reported).toEqual(["ClusterOffline c2 by all"]);
+  });
+
+  test("a watch that is cut makes no cluster silent, until it has caught up", () => {
+    const player = new Player({ clusters: [cluster("c1", startMs), cluster("c2", startMs)], watchedUntilMs: startMs });
+    player.until(startMs + minutes(60));
+    expect(player.reported).toEqual([]);
+    player.feed(cluster("c1", player.now), { kind: "watched", span: { fromMs: player.now, untilMs: player.now } });
+    expect(player.reported).toEqual(["ClusterOffline c2 by all"]);
+  });
+
+  test("an agent whose clock falls ever further behind is heard", () => {
+    const player = new Player({ clusters: [cluster("c1", startMs - minutes(30))] });
+    for (let passed = 10; passed <= 300; passed += 15) {
+      player.until(startMs + minutes(passed));
+      player.feed(cluster("c1", startMs + minutes(passed / 2 - 20)));
+    }
+    expect(player.reported).toEqual([]);
+  });
+
+  test("punctual check-ins of 1,000 clusters cause a check of all of them twice an hour", () => {
+    const names = Array.from({ length: 1_000 }, (_, index) => `c${index}`);
+    const player = new Player({ clusters: names.map((it, index) => cluster(it, startMs - 900_000 + index * 900)) });
+    const checks = new Set<number>();
+    for (let index = 0; index < 4_000; index += 1) {
+      player.until(startMs + index * 900);
+      player.feed(cluster(names[index % 1_000]!, player.now));
+      checks.add(player.checkedMs);
+    }
+    expect([checks.size, player.reported]).toEqual([2, []]);
+  });
+
+  test("the cluster's target reports it, to its own destination", () => {
+    const targets = [
+      { name: "prod", match: { clusterSelector: { matchLabels: { stage: "prod" } } } },
+      { name: "dev", match: { clusterName: "c2" }, destinations: [{ name: "pager", suspend: true }] },
+    ];
+    const clusters = [cluster("c1", startMs, { stage: "prod" }), cluster("c2", startMs), cluster("c3", startMs)];
+    const player = new Player({ spec: { destinations: [hook()], targets }, clusters });
+    player.until(startMs + minutes(120));
+    expect(player.reported.toSorted()).toEqual(["ClusterOffline c1 by prod", "ClusterOffline c3 by all"]);
+  });
+
+  test("named shards do not report clusters, to avoid duplicates", () => {
+    const player = new Player({ shard: "eu", clusters: [cluster("c1", startMs)] });
+    player.until(startMs + minutes(120));
+    expect(player.reported).toEqual([]);
+  });
+
+  const gone: CoreInput = { kind: "fleet", change: { kind: "remove", recordKind: "Cluster", uid: "c1" } };
+
+  test("a cluster that is deleted while it is offline is forgotten after a day", () => {
+    const player = new Player({ clusters: [cluster("c1", startMs)] });
+    player.until(startMs + minutes(60));
+    player.feed(gone);
+    player.until(player.now + minutes(60));
+    expect(player.streams).toContain("cluster/c1");
+    player.until(player.now + minutes(24 * 60));
+    expect(player.streams).not.toContain("cluster/c1");
+    expect(player.reported).toEqual(["ClusterOffline c1 by all"]);
+  });
+
+  test.each([[[]], [[cluster("c9", startMs + minutes(60))]]])(
+    "a cluster registered again under its name is online as soon as its agent checks in",
+    (others) => {
+      const player = new Player({ clusters: [cluster("c1", startMs), ...others] });
+      player.until(startMs + minutes(60));
+      player.feed(gone);
+      player.until(player.now + minutes(5));
+      player.feed(cluster("c1", 0));
+      player.until(player.now + minutes(5));
+      expect(player.reported).toEqual(["ClusterOffline c1 by all"]);
+      player.feed(cluster("c1", player.now));
+      player.until(player.now + minutes(5));
+      expect(player.reported).toEqual(["ClusterOffline c1 by all", "ClusterOnline c1 by all"]);
+    },
+  );
+
+  test.each([
+    ["every", ["ClusterOffline c1 by all"]],
+    ["latest", []],
+  ])("a deleted cluster's waiting message is sent under order: every, after a restart too: %s", (order, reported) => {
+    const spec = { destinations: [hook({ order })] };
+    const first = new Player({ spec, clusters: [cluster("c1", startMs)] });
+    first.isReceiverDown = true;
+    first.until(startMs + minutes(60));
+    first.feed(gone);
+    first.until(first.now + minutes(5));
+    const second = new Player({ spec, documents: [...first.stored.values()], now: first.now });
+    second.until(second.now + minutes(60));
+    first.isReceiverDown = false;
+    first.until(first.now + minutes(60));
+    expect([first.reported, second.reported]).toEqual([reported, reported]);
+  });
+});

@@ -1,0 +1,225 @@
+import { needsToPage } from "../../delivery/stream/alerted-receivers.ts";
+import { isCleanupStream } from "../../delivery/stream/cleanup-identity.ts";
+import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
+import { markUnsaved, openStream } from "../../delivery/stream/state.ts";
+import { type StreamIdentity, type StreamState, toStreamKey } from "../../delivery/stream/stream.ts";
+import { getReceiverAddress } from "../../destination/receiver.ts";
+import type { ClusterRecord } from "../../fleet/record.ts";
+import { limits } from "../../limits.ts";
+import { mayAcceptEvent } from "../../message/rule-filter.ts";
+import { getEventJoinMode } from "../../notification/presets/joins.ts";
+import type { ClusterReceiver } from "../../notification/resolving/rules-of-family.ts";
+import type { Rule } from "../../notification/rule.ts";
+import { clusterEvents } from "../../notification/schema/destination-events.ts";
+import type { ClusterDeparture } from "../../state/cluster-watch.ts";
+import type { CoreState } from "../../state/core-state.ts";
+import { type RoutedApp, createClusterAppFinder, findClusterRule, createReceiverAppFilter } from "./cluster-apps.ts";
+import {
+  composeClusterMessage,
+  isBackOnline,
+  shouldReportOffline,
+  reportOfflineEnd,
+  reportClusterOffline,
+  applyAppFilters,
+} from "./cluster-stream.ts";
+import { orphanClusterStreams } from "./orphaned-cluster-streams.ts";
+import { buildClusterIdentity, parseClusterSubject, isClusterStream, buildWatchIdentity } from "./event-identity.ts";
+import { applyStreamRule } from "./report-event.ts";
+import { type ClusterLiveness, findAllowedOffline } from "./liveness.ts";
+
+interface ClusterCheck {
+  /** The registered clusters, by namespace. */
+  readonly workspaces: ReadonlyMap<string, readonly ClusterLiveness[]>;
+  readonly departures: readonly ClusterDeparture[];
+}
+
+/** The apps of one cluster. */
+interface ClusterApps {
+  readonly isEmpty: boolean;
+  readonly reportedBy: (rule: Rule) => readonly RoutedApp[];
+}
+
+interface ClusterReportContext {
+  /** The keys of the streams that have a cluster and a rule. */
+  readonly open: Set<string>;
+  /** By `getSeenKey`: the destinations that have watched clusters before this pass, and the silences that they have got. */
+  readonly seen: () => ReadonlyMap<string, readonly StreamState[]>;
+  readonly getApps: (cluster: ClusterRecord) => ClusterApps;
+  /** The clusters of one workspace, and those of them that are away or have a stream. */
+  readonly statuses: readonly ClusterLiveness[];
+  readonly affected: readonly ClusterLiveness[];
+}
+
+/**
+ * Reports the clusters that are silent, are back, or have left. A Notification covers the Clusters of its namespace, and a
+ * ClusterNotification all. Each receiver gets the clusters whose apps it reports (`selectAppsToName`).
+ */
+export function reportClusters(state: CoreState, { workspaces, departures }: ClusterCheck, now: number): DeliveryEffect[] {
+  const [open, find, found] = [new Set<string>(), createClusterAppFinder(state, now), new Map<ClusterRecord, ClusterApps>()];
+  const getApps = (cluster: ClusterRecord) => {
+    const apps = found.get(cluster) ?? routeApps(state, { cluster, apps: find(cluster) }, now);
+    found.set(cluster, apps);
+    return apps;
+  };
+  const effects = departures.flatMap((it) => reportDeparture(state, it, now));
+  const streams = [...state.delivery.streams.values()].filter(
+    (it) => isClusterStream(it.identity) && !isCleanupStream(it.identity),
+  );
+  const withStream = new Set(streams.map((it) => parseClusterSubject(it.identity).name));
+  let grouped: ReturnType<ClusterReportContext["seen"]> | undefined;
+  const seen = () => (grouped ??= groupSeenStreams(streams));
+  for (const [namespace, statuses] of workspaces) {
+    const affected = statuses.filter((it) => it.state !== "heard" || withStream.has(it.cluster.name));
+    for (const receivers of listActiveReceivers(state, namespace))
+      effects.push(...reportToDestination(state, { open, seen, getApps, statuses, affected, receivers }, now));
+  }
+  return [...effects, ...orphanClusterStreams(state, { open, workspaces }, now)];
+}
+
+function groupSeenStreams(streams: readonly StreamState[]): ReadonlyMap<string, readonly StreamState[]> {
+  const seen = streams.filter(
+    (it) => parseClusterSubject(it.identity).name === "" || it.acknowledged?.event === "ClusterOffline",
+  );
+  return Map.groupBy(seen, ({ identity }) => getSeenKey(identity, parseClusterSubject(identity).name));
+}
+
+/** The same for all receivers of a destination. */
+function getSeenKey({ notification, destination, gitRepoNamespace }: StreamIdentity, clusterName = ""): string {
+  return [notification.name, destination, gitRepoNamespace, clusterName].join("/");
+}
+
+function routeApps(state: CoreState, onCluster: ClusterDeparture, now: number): ClusterApps {
+  return { isEmpty: onCluster.apps.size === 0, reportedBy: createReceiverAppFilter(state, onCluster, now) };
+}
+
+/** For each destination, its receivers with the rules that are active. */
+function listActiveReceivers({ notifications }: CoreState, namespace: string): readonly (readonly ClusterReceiver[])[] {
+  const isActive = (rule: Rule) => !rule.suspended && clusterEvents.some((type) => mayAcceptEvent(rule, { type }));
+  return notifications.resolution.getClusterReceivers(namespace).map((receivers) =>
+    receivers.flatMap((receiver) => {
+      const rules = receiver.rules.filter(isActive);
+      return rules.length === 0 ? [] : { ...receiver, rules };
+    }),
+  );
+}
+
+interface ReceiverStream {
+  readonly receiver: ClusterReceiver;
+  readonly rule: Rule;
+  readonly identity: StreamIdentity;
+}
+
+/** A destination's streams for one cluster: one for each address in the cluster's target. */
+function listClusterStreams(
+  state: CoreState,
+  { receivers, cluster }: ReceiversAndCluster,
+  now: number,
+): readonly ReceiverStream[] {
+  const served = new Set<string>();
+  return receivers.flatMap((receiver) => {
+    const rule = findClusterRule(state, { rules: receiver.rules, cluster }, now);
+    if (rule === undefined || served.has(getReceiverAddress(rule.config))) return [];
+    served.add(getReceiverAddress(rule.config));
+    return { receiver, rule, identity: buildClusterIdentity(rule, cluster, receiver.override) };
+  });
+}
+
+interface ReceiversAndCluster {
+  readonly receivers: readonly ClusterReceiver[];
+  readonly cluster: ClusterRecord;
+}
+
+function reportToDestination(
+  state: CoreState,
+  context: ClusterReportContext & Pick<ReceiversAndCluster, "receivers">,
+  now: number,
+): DeliveryEffect[] {
+  const { receivers, statuses, affected, open, seen, getApps } = context;
+  const newReceivers = new Set(receivers.filter((receiver) => !markSeen(state, { ...context, receiver }, now)));
+  const allowed = new Map<string, ReadonlySet<ClusterLiveness>>();
+  const isAllowed = (status: ClusterLiveness, { targets: own, hasPresetEvents }: Rule) => {
+    if (!allowed.has(own.key)) allowed.set(own.key, findAllowedOffline(state, { statuses, own }, now));
+    // Whoever lists the events wants each silence.
+    return hasPresetEvents === true && allowed.get(own.key)?.has(status) === true;
+  };
+  const effects: DeliveryEffect[] = [];
+  let count = 0;
+  for (const status of affected) {
+    const { cluster } = status;
+    for (const { receiver, rule, identity } of listClusterStreams(state, { receivers, cluster }, now)) {
+      const known = state.delivery.streams.get(toStreamKey(identity));
+      const isFirstCheck = newReceivers.has(receiver) && !isUndelivered(seen(), { identity, rule, cluster });
+      const isOffline =
+        (isOfflineForRule(rule, status) || (isFirstCheck && status.state === "unproven")) && !isAllowed(status, rule);
+      if (known === undefined && (!isOffline || count >= limits.eventStreamsMax)) continue;
+      const apps =
+        isOffline && shouldReportOffline(known, rule)
+          ? selectAppsToName(state, { receiver, rule, apps: getApps(cluster) })
+          : null;
+      if (known === undefined && apps === null) continue;
+      open.add(toStreamKey(identity));
+      count += 1;
+      const message = isBackOnline(status, known)
+        ? composeClusterMessage(state, { rule, cluster, event: "ClusterOnline" }, now)
+        : null;
+      if (apps === null) effects.push(...reportOfflineEnd(state, { identity, rule, message }, now));
+      else effects.push(...reportClusterOffline(state, { identity, rule, status, apps, isFirstCheck }, now));
+    }
+  }
+  return effects;
+}
+
+/** True if a new receiver must get a silence from before its time: its destination has watched, and has not delivered it. */
+function isUndelivered(
+  seen: ReturnType<ClusterReportContext["seen"]>,
+  { identity, rule, cluster }: Omit<ReceiverStream, "receiver"> & { cluster: ClusterRecord },
+): boolean {
+  return (
+    seen.has(getSeenKey(identity)) && (seen.get(getSeenKey(identity, cluster.name)) ?? []).every((it) => needsToPage(it, rule))
+  );
+}
+
+/** Only a joined message gains from naming a cluster early. */
+function isOfflineForRule(rule: Rule, { state, isEarly }: ClusterLiveness): boolean {
+  return state === "silent" && (isEarly !== true || getEventJoinMode(rule) !== undefined);
+}
+
+/** The apps that the receiver reports; null if it reports none of them, and does not get every cluster. */
+function selectAppsToName(state: CoreState, { receiver, rule, apps }: Omit<ReceiverStream, "identity"> & { apps: ClusterApps }) {
+  const reported = apps.reportedBy(rule);
+  // This shard does not see the apps of the others.
+  const mayHaveUnseenApps = apps.isEmpty && receiver.isFirst && state.gitReposElsewhere.size > 0;
+  return reported.length > 0 || receiver.getsAll || mayHaveUnseenApps ? reported : null;
+}
+
+/** Reports a cluster that has left with apps, or whose silence was reported. */
+function reportDeparture(state: CoreState, departure: ClusterDeparture, now: number): DeliveryEffect[] {
+  const { cluster } = departure;
+  const { reportedBy } = routeApps(state, departure, now);
+  const streams = listActiveReceivers(state, cluster.namespace).flatMap((receivers) =>
+    listClusterStreams(state, { receivers, cluster }, now),
+  );
+  return streams.flatMap(({ rule, identity }) => {
+    const apps = reportedBy(rule);
+    if (!rule.events.has("ClusterRemoved") || (apps.length === 0 && !state.delivery.streams.has(toStreamKey(identity))))
+      return [];
+    const message = composeClusterMessage(state, { rule, cluster, event: "ClusterRemoved", apps }, now);
+    return reportOfflineEnd(state, { identity, rule: applyAppFilters(rule, message, apps), message }, now);
+  });
+}
+
+/** Records that the receiver watches this namespace's clusters, and returns whether it did before. */
+function markSeen(
+  state: CoreState,
+  { receiver, statuses, open }: ClusterReportContext & Pick<ReceiverStream, "receiver">,
+  now: number,
+): boolean {
+  const [[rule], [{ cluster }]] = [receiver.rules as [Rule], statuses as [ClusterLiveness]];
+  const identity = buildWatchIdentity(rule, cluster.namespace, receiver.override);
+  open.add(toStreamKey(identity));
+  const isKnown = state.delivery.streams.has(toStreamKey(identity));
+  const stream = openStream(state.delivery, identity);
+  applyStreamRule(state.delivery, { stream, rule }, now);
+  if (!isKnown) markUnsaved(state.delivery, stream, { isUrgent: false, now });
+  return isKnown;
+}

@@ -1,0 +1,103 @@
+import { getCheckinGapMaxMs, getMissedCheckinsMs } from "../../fleet/checkins.ts";
+import type { ClusterRecord } from "../../fleet/record.ts";
+import type { TargetSet } from "../../notification/rule.ts";
+import type { CoreState } from "../../state/core-state.ts";
+import { findOfflineAllowance } from "../../state/offline-allowance.ts";
+import type { WakeTimer } from "../../verdict/wake-timer.ts";
+import { getAllowedOffline } from "../../verdict/clusters/exclude-offline.ts";
+
+// Decides which clusters are silent, for both the cluster events and their gauge.
+
+/** What a cluster's check-ins show. */
+export interface ClusterLiveness {
+  readonly cluster: ClusterRecord;
+  /** The time of its last check-in, by the core's clock. */
+  readonly heardMs: number;
+  /**
+   * - late: it has missed a check-in, which says nothing yet.
+   * - redeployed: only the time of its agent's redeploy is known. It may have been silent before that, so it is not back.
+   * - unproven: it is silent by the clock, but its agent may have had no way to check in, or Signalman none to see that.
+   */
+  readonly state: "joining" | "heard" | "late" | "redeployed" | "unproven" | "silent";
+  /** Set with "silent" if it has missed only two check-ins, but stopped together with a cluster that has missed three. */
+  readonly isEarly?: true;
+}
+
+/** The deadlines that the clock must reach, and those that the watches must. */
+export interface LivenessTimers {
+  readonly timer: WakeTimer;
+  readonly watched: WakeTimer;
+}
+
+/** Agents need this long to connect again after the management cluster was down. */
+const reconnectMs = 300_000;
+/** The nodes of one outage can fail this far apart. */
+const outageSpreadMs = 120_000;
+
+/** Clusters whose last check-ins are no further apart have gone silent together. */
+export function getOutageWindowMs({ checkinIntervalMs }: ClusterRecord): number {
+  return checkinIntervalMs + outageSpreadMs;
+}
+
+/** Judges the clusters of one workspace. */
+export function evaluateWorkspaceLiveness(
+  state: CoreState,
+  clusters: readonly ClusterRecord[],
+  timers: LivenessTimers,
+): readonly ClusterLiveness[] {
+  const statuses = clusters.map((it) => evaluateLiveness(state, it, timers));
+  if (statuses.every((it) => it.state !== "late")) return statuses;
+  // Each agent has its own moment within the interval. So clusters that die together would be found one by one, over that time.
+  const lastMs = statuses.reduce((ms, it) => (it.state === "silent" ? Math.max(ms, it.heardMs) : ms), -Infinity);
+  const isSameOutage = (it: ClusterLiveness) => it.state === "late" && it.heardMs <= lastMs + it.cluster.checkinIntervalMs;
+  return statuses.map((it) => (isSameOutage(it) ? { ...it, state: "silent", isEarly: true } : it));
+}
+
+function evaluateLiveness(
+  { clusterWatch }: CoreState,
+  cluster: ClusterRecord,
+  { timer, watched }: LivenessTimers,
+): ClusterLiveness {
+  const { lastSeenMs, checkinIntervalMs, uid } = cluster;
+  const heardMs = clusterWatch.heardMs.get(uid) ?? lastSeenMs + clusterWatch.aheadMs;
+  if (lastSeenMs === 0) return { cluster, heardMs, state: "joining" };
+  const offlineMs = heardMs + getMissedCheckinsMs(cluster);
+  const isLate = timer.now >= heardMs + Math.max(2 * checkinIntervalMs, getCheckinGapMaxMs(cluster));
+  if (!timer.hasPassed(offlineMs)) {
+    if (cluster.isLastSeenEstimated === true) return { cluster, heardMs, state: "redeployed" };
+    return { cluster, heardMs, state: isLate ? "late" : "heard" };
+  }
+  // This process may have begun because the management cluster is back.
+  const dueMs = Math.max(offlineMs, clusterWatch.syncedMs + Math.max(getCheckinGapMaxMs(cluster), reconnectMs));
+  return { cluster, heardMs, state: timer.hasPassed(dueMs) && watched.hasPassed(dueMs) ? "silent" : "unproven" };
+}
+
+/**
+ * The clusters that are not heard, but whose silence `maxOffline` allows. Once more are silent, only those stay allowed that were
+ * silent before that outage. Otherwise the clusters that are always away would keep its alert open.
+ */
+export function findAllowedOffline(
+  state: CoreState,
+  { statuses, own }: { readonly statuses: readonly ClusterLiveness[]; readonly own?: TargetSet },
+  now: number,
+): ReadonlySet<ClusterLiveness> {
+  if (!statuses.some(hasMissedCheckins)) return new Set();
+  const withAllowance = statuses.map((status) => ({
+    hearing: status,
+    allowance: findOfflineAllowance(state, { cluster: status.cluster, own }, now),
+  }));
+  const allowed = [...Map.groupBy(withAllowance, (it) => it.allowance?.key).values()].flatMap((group) => {
+    const { maxOffline = 0 } = group[0]?.allowance ?? {};
+    const missing = group.map((it) => it.hearing).filter(hasMissedCheckins);
+    const offline = missing.filter((it) => it.state === "silent").sort((one, other) => one.heardMs - other.heardMs);
+    const count = Math.min(getAllowedOffline(maxOffline, group.length), group.length - 1);
+    const firstBeyond = offline[count];
+    if (count === 0) return [];
+    return missing.filter((it) => firstBeyond === undefined || it.heardMs < firstBeyond.heardMs - getOutageWindowMs(it.cluster));
+  });
+  return new Set(allowed);
+}
+
+function hasMissedCheckins({ state }: ClusterLiveness): boolean {
+  return state === "silent" || state === "unproven";
+}

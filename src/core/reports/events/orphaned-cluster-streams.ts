@@ -1,0 +1,118 @@
+import { hasPaged, isResolveMessage } from "../../delivery/stream/alerted-receivers.ts";
+import { setOrphanRule } from "../../delivery/stream/attachment.ts";
+import { isCleanupStream } from "../../delivery/stream/cleanup-identity.ts";
+import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
+import { closeStream } from "../../delivery/stream/state.ts";
+import type { StreamIdentity, StreamState } from "../../delivery/stream/stream.ts";
+import { isPager } from "../../destination/receiver.ts";
+import { toObjectKey } from "../../fleet/record-key.ts";
+import { limits } from "../../limits.ts";
+import { composeEventMessage } from "../../message/compose-event.ts";
+import { getEventJoinMode } from "../../notification/presets/joins.ts";
+import { type Rule, withOrderEvery } from "../../notification/rule.ts";
+import type { CoreState } from "../../state/core-state.ts";
+import { findResolveRule } from "../../state/previous-rule.ts";
+import { isRuleForStream } from "../../state/rule-for-deleted-git-repo.ts";
+import { orphanStream } from "../commits/orphan.ts";
+import { findClusterRule } from "./cluster-apps.ts";
+import { composeClusterMessage, isBackOnline, isReportedOffline, reportOfflineEnd } from "./cluster-stream.ts";
+import { parseClusterSubject, isClusterStream, watchSubject } from "./event-identity.ts";
+import type { ClusterLiveness } from "./liveness.ts";
+
+interface ClusterCheck {
+  /** The keys of the streams that have a cluster and a rule. */
+  readonly open: ReadonlySet<string>;
+  readonly workspaces: ReadonlyMap<string, readonly ClusterLiveness[]>;
+}
+
+/**
+ * Handles the streams that lost their rule or cluster. If the rule is suspended or gone, the receiver's position is kept as for
+ * GitRepos: otherwise a cluster that came back meanwhile would stay offline for the receiver. If the cluster is gone, the
+ * position is kept for a day, because the cluster may be registered again under its name.
+ */
+export function orphanClusterStreams(state: CoreState, { open, workspaces }: ClusterCheck, now: number): DeliveryEffect[] {
+  const effects: DeliveryEffect[] = [];
+  let statuses: ReadonlyMap<string, ClusterLiveness> | undefined;
+  let gone = 0;
+  for (const stream of state.delivery.streams.values()) {
+    const { identity, key, head, queue } = stream;
+    if (!isClusterStream(identity) || isCleanupStream(identity) || open.has(key)) continue;
+    if (identity.subject.startsWith(watchSubject)) {
+      const reason = listReceiverRules(state, identity).some((it) => it.suspended) ? "muted" : "unreported";
+      if (workspaces.has(identity.gitRepoNamespace)) orphanStream(state.delivery, { stream, reason }, now);
+      else closeStream(state.delivery, stream, now);
+      continue;
+    }
+    statuses ??= new Map([...workspaces.values()].flat().map((it) => [toObjectKey(it.cluster.namespace, it.cluster.name), it]));
+    const status = statuses.get(toObjectKey(identity.gitRepoNamespace, parseClusterSubject(identity).name));
+    if (status === undefined) gone += 1;
+    if (status !== undefined) effects.push(...reportWithoutRule(state, { stream, status }, now));
+    else if (gone <= limits.eventStreamsMax || queue.length > 0) effects.push(...orphanDeletedCluster(state, stream, now));
+    else if (head.phase !== "sending") closeStream(state.delivery, stream, now);
+  }
+  return effects;
+}
+
+/**
+ * Reports the cluster's return where its silence was reported, although no rule is in effect for it. A suspended pager keeps that
+ * message until it is resumed, so that a later silence pages again.
+ */
+function reportWithoutRule(state: CoreState, { stream, status }: { stream: StreamState; status: ClusterLiveness }, now: number) {
+  const { identity } = stream;
+  const { cluster } = status;
+  const current = findClusterRule(state, { rules: listReceiverRules(state, identity), cluster }, now);
+  const rule = current?.suspended === true ? current : findResolveRule(state, stream);
+  const isDue =
+    rule !== undefined && (!rule.suspended || isPager(rule.config)) && isReportedOffline(stream) && isBackOnline(status, stream);
+  const message = isDue ? composeClusterMessage(state, { rule, cluster, event: "ClusterOnline" }, now) : null;
+  const effects = isDue ? reportOfflineEnd(state, { identity, rule, message }, now) : [];
+  if (!state.delivery.streams.has(stream.key)) return effects;
+  const isActive = rule?.suspended === false;
+  if (isActive) setOrphanRule(stream, rule);
+  // A muted stream is kept as long as its cluster, and holds no shared alert open.
+  const isMuted = current?.suspended === true || (isActive && isReportedOffline(stream));
+  const reason = isActive && isResolveMessage(stream.queue.at(-1)) ? "vacant" : isMuted ? "muted" : "unreported";
+  orphanStream(state.delivery, { stream, reason }, now);
+  return effects;
+}
+
+/** Orphans a deleted cluster's stream. Its queue is still sent if that stays true; after a restart the rule is set only here. */
+function orphanDeletedCluster(state: CoreState, stream: StreamState, now: number): DeliveryEffect[] {
+  const effects = resolveMissedDeletion(state, stream, now);
+  if (!state.delivery.streams.has(stream.key)) return effects;
+  const configured =
+    listReceiverRules(state, stream.identity).find((it) => it.target === stream.queue[0]?.target) ??
+    findResolveRule(state, stream);
+  const reportsRemoval = stream.queue.at(-1)?.event === "ClusterRemoved";
+  const rule =
+    configured && (reportsRemoval || getEventJoinMode(configured) !== undefined ? withOrderEvery(configured) : configured);
+  if (rule !== undefined) setOrphanRule(stream, rule);
+  const sendsQueue = rule?.order === "every" && !rule.suspended;
+  orphanStream(state.delivery, { stream, reason: sendsQueue ? "vacant" : "unreported" }, now);
+  return effects;
+}
+
+/** Ends the alert of a cluster that was deleted while no process or no rule watched. Only its name in Fleet is known. */
+function resolveMissedDeletion(state: CoreState, stream: StreamState, now: number): DeliveryEffect[] {
+  const { identity, sharedAlert } = stream;
+  if (!isReportedOffline(stream)) return [];
+  const rules = listReceiverRules(state, identity);
+  const previous = hasPaged(stream) && !rules.some((it) => it.suspended) ? findResolveRule(state, stream) : undefined;
+  const pager = previous?.suspended === false && isPager(previous.config) ? previous : undefined;
+  const rule = pager ?? (sharedAlert && rules.findLast((it) => !it.suspended));
+  if (rule === undefined) return [];
+  const cluster = { namespace: identity.gitRepoNamespace, name: parseClusterSubject(identity).name };
+  const content = { target: rule.target, gitRepo: null, key: null, startedMs: now, cluster, failure: "" };
+  return reportOfflineEnd(
+    state,
+    { identity, rule, message: composeEventMessage({ ...content, event: "ClusterRemoved" }, now) },
+    now,
+  );
+}
+
+/** The rules of the stream's receiver, in each target. */
+function listReceiverRules({ notifications }: CoreState, identity: StreamIdentity): readonly Rule[] {
+  const receivers = notifications.resolution.getClusterReceivers(identity.gitRepoNamespace).flat();
+  const own = receivers.filter((it) => it.override === parseClusterSubject(identity).override).flatMap((it) => it.rules);
+  return own.filter((it) => isRuleForStream(it, { ...identity, target: it.target }));
+}

@@ -1,0 +1,202 @@
+import { resumeStream } from "../../delivery/stream/resume.ts";
+import type { Message } from "../../message/message.ts";
+import { evaluateRuleFilter } from "../../message/rule-filter.ts";
+import { predictReceived, assumeReceived, clearPositions } from "../../delivery/stream/received.ts";
+import { type Rule, withOrderEvery } from "../../notification/rule.ts";
+import { type DeliveryEffect, createUnsentNote } from "../../delivery/stream/effect.ts";
+import { getDeliveryGroupKey } from "../../delivery/stream/delivery.ts";
+import { addToQueue } from "../../delivery/stream/queue.ts";
+import { endWithoutReport } from "../commits/running-unreported.ts";
+import { type DeliveryState, closeStream, openStream, markUnsaved } from "../../delivery/stream/state.ts";
+import { type StreamIdentity, type StreamState, toStreamKey } from "../../delivery/stream/stream.ts";
+import { type ReceiverPosition, getFinalPosition, listPossiblePositions } from "../../delivery/stream/receiver-position.ts";
+import { withdrawStaleMessages } from "../../delivery/stream/withdraw.ts";
+import { attachGitRepo, attachRule } from "../../delivery/stream/attachment.ts";
+import { setHostPages } from "../../message/links/commit-urls.ts";
+import type { Stage } from "../../verdict/stage.ts";
+import { type JoinCriteria, joinSharedAlert, leaveSharedAlert } from "../../delivery/sending/joined-updates.ts";
+import { setSharedAlert } from "../../delivery/stream/siblings.ts";
+import { getEventJoinMode } from "../../notification/presets/joins.ts";
+import { parseRepositoryKey } from "../../git/parse-repository.ts";
+import type { HeadMessage } from "../../delivery/sending/joining.ts";
+
+/**
+ * A report that is not about a rollout: about a cluster, one bundle on one cluster, or a GitRepo itself and its polls. There
+ * may be 50,000 subjects, so a stream exists only while needed. It is **opened** by the first message, and **kept** while the
+ * last reported state is not quiet (`isNormal`: deployed, online). It is **closed** once the quiet state is reported, or is
+ * reached and the rule does not ask for it.
+ */
+interface SubjectUpdate {
+  readonly identity: StreamIdentity;
+  readonly rule: Rule;
+  /** The current state; null if it is uncertain, and then nothing changes. */
+  readonly message: Message | null;
+  /** True for the normal state, which a receiver assumes without any message. */
+  readonly isNormal: boolean;
+  /** Set for news that a preset joins with that of other clusters or GitRepos. */
+  readonly joinCriteria?: JoinCriteria | undefined;
+}
+
+/** The stages of a GitRepo on all of a rule's targets. News about the GitRepo itself concerns each of them. */
+export type StageLookup = (rule: Rule) => readonly Stage[];
+
+/** Each GitRepo meets the trouble of its repository only with its next poll. */
+const pollsMaxMs = 3_600_000;
+
+/** The likeness of the GitRepos that have one repository, and one further fact in common. */
+export function buildJoinCriteria(
+  { repo }: { readonly repo: string },
+  { fact, sinceMs }: { fact: string; sinceMs: number },
+): JoinCriteria {
+  return { facts: [parseRepositoryKey(repo), fact], sinceMs, windowMs: pollsMaxMs };
+}
+
+/** News whose state is certain. */
+interface CertainUpdate extends Pick<SubjectUpdate, "identity" | "rule"> {
+  readonly message: Message;
+}
+
+/** `isOpen`: the stream still has a message to send or a state to remember. */
+interface ReportResult {
+  readonly isOpen: boolean;
+  readonly effects: DeliveryEffect[];
+}
+
+/** Passes a subject's current state to its stream. */
+export function reportEvent(state: DeliveryState, update: SubjectUpdate, now: number): ReportResult {
+  const { identity, isNormal } = update;
+  const joinCriteria = getEventJoinMode(update.rule) && update.joinCriteria;
+  // Siblings rely on each other's messages, so none of them is withdrawn.
+  const rule = joinCriteria === undefined ? update.rule : withOrderEvery(update.rule);
+  const known = state.streams.get(toStreamKey(identity));
+  if (known !== undefined) applyStreamRule(state, { stream: known, rule }, now);
+  if (update.message === null) return { isOpen: known !== undefined, effects: [] };
+  const bare = setHostPages(rule, update.message);
+  if (known === undefined) return queueEvent(state, { identity, rule, message: bare, isNormal, joinCriteria }, now);
+  const endsFailure = isNormal && (known.sharedAlert !== undefined || predictReceived(known, rule).hasOpenFailure);
+  const message: Message = { ...bare, ...(endsFailure && { endsFailure }) };
+  if (known.gitRepoUid !== message.gitRepo.uid) resetForNewGitRepo(known, message);
+  // People hear of a trouble once, however many commits come meanwhile.
+  const isKnown =
+    joinCriteria === undefined ? isReported(known, { rule, message }) : getLastReported(known)?.event === message.event;
+  return isKnown
+    ? settleStream(state, { stream: known, rule, isNormal }, now)
+    : queueEvent(state, { identity, rule, message, isNormal, joinCriteria }, now);
+}
+
+/** Queues a message that is news, if the rule asks for it. */
+function queueEvent(state: DeliveryState, update: SubjectUpdate & CertainUpdate, now: number): ReportResult {
+  const { identity, rule, message, isNormal, joinCriteria } = update;
+  const known = state.streams.get(toStreamKey(identity));
+  const endsSharedAlert = isNormal && known?.sharedAlert !== undefined;
+  // A changed filter must not leave an alert open.
+  const result = evaluateRuleFilter(endsSharedAlert ? { ...rule, when: null } : rule, message);
+  if (result.kind !== "yes") {
+    const undecided = result.kind === "error" ? recordFilterError(state, { identity, rule, message, error: result.error }) : [];
+    if (known === undefined) return { isOpen: false, effects: undecided };
+    if (endsSharedAlert) setSharedAlert(known, undefined);
+    if (isNormal && endWithoutReport(known, rule, message.event)) markUnsaved(state, known, { isUrgent: false, now });
+    const { isOpen, effects } = settleStream(state, { stream: known, rule, isNormal }, now);
+    return { isOpen, effects: [...undecided, ...effects] };
+  }
+  const stream = known ?? openEventStream(state, { identity, rule, message }, now);
+  const sharedUpdate = updateSharedEvent(state, { stream, rule, message }, { isNormal, joinCriteria });
+  const { kind, superseded, overflowed } = addToQueue(stream, rule, { ...message, ...(sharedUpdate && { sharedUpdate }) });
+  if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });
+  state.active.add(stream);
+  return {
+    isOpen: true,
+    effects: createUnsentNote(overflowed > 0 ? "fellOff" : "superseded", stream.key, superseded + overflowed),
+  };
+}
+
+function updateSharedEvent(
+  state: DeliveryState,
+  part: HeadMessage,
+  { isNormal, joinCriteria }: Pick<SubjectUpdate, "isNormal" | "joinCriteria">,
+) {
+  if (!isNormal) return joinCriteria && joinSharedAlert(state, part, joinCriteria);
+  return (joinCriteria ?? part.stream.sharedAlert) && leaveSharedAlert(part);
+}
+
+/** Like `reportEvent`. But if the rule asks only for the end of a state, the state is remembered, so that its end is news. */
+export function reportOrRecordEvent(state: DeliveryState, update: SubjectUpdate, now: number): DeliveryEffect[] {
+  const { identity, rule, message, isNormal } = update;
+  if (state.streams.has(toStreamKey(identity))) return reportEvent(state, update, now).effects;
+  if (message === null || isNormal) return [];
+  if (evaluateRuleFilter(rule, message).kind !== "no") return reportEvent(state, update, now).effects;
+  recordUnsentEvent(state, { identity, rule, message }, now);
+  return [];
+}
+
+/** Records an error of `when`. One for each destination and namespace is enough to show the user the problem. */
+export function recordFilterError(
+  state: DeliveryState,
+  { identity, rule, message, error }: CertainUpdate & { error: string },
+): DeliveryEffect[] {
+  const key = getDeliveryGroupKey({ ...identity, namespace: identity.gitRepoNamespace, shard: state.shard });
+  if (state.undecided.has(key)) return [];
+  state.undecided.set(key, { identity, rule, conditionError: error });
+  return [{ kind: "note", note: { kind: "undecided", stream: toStreamKey(identity), message, rule, reason: error } }];
+}
+
+/** Records a state that is not quiet without sending it, so that its end is news. */
+export function recordUnsentEvent(state: DeliveryState, { identity, rule, message }: CertainUpdate, now: number): void {
+  const stream = openEventStream(state, { identity, rule, message }, now);
+  assumeReceived(stream, message);
+  markUnsaved(state, stream, { isUrgent: false, now });
+}
+
+function openEventStream(state: DeliveryState, { identity, rule, message }: CertainUpdate, now: number): StreamState {
+  const stream = openStream(state, identity);
+  attachGitRepo(stream, message.gitRepo);
+  applyStreamRule(state, { stream, rule }, now);
+  return stream;
+}
+
+/** Gives the stream its current rule, and resumes it if it was an orphan. */
+export function applyStreamRule(state: DeliveryState, { stream, rule }: { stream: StreamState; rule: Rule }, now: number): void {
+  attachRule(stream, rule);
+  resumeStream(state, stream, now);
+}
+
+/** Forgets the receiver's positions: they concern a former GitRepo of this name, whose deletion was missed. */
+function resetForNewGitRepo(stream: StreamState, { gitRepo }: Message): void {
+  attachGitRepo(stream, gitRepo);
+  clearPositions(stream);
+}
+
+/**
+ * True if the receiver has this news, or will get it from messages that cannot be withdrawn. Without an acknowledgement it may
+ * have nothing: a message that is being stored or sent is only possible, and would be lost if it left the queue.
+ */
+function isReported(stream: StreamState, { rule, message }: { rule: Rule; message: Message }): boolean {
+  const isSameEvent = (it: Pick<ReceiverPosition, "event" | "commit">) =>
+    it.event === message.event && it.commit === message.commit;
+  const last = stream.queue.at(-1);
+  const isQueued = last !== undefined && last.gitRepo.uid === message.gitRepo.uid && isSameEvent(getFinalPosition(last));
+  // Under `latest` an equal waiting message stays: the acknowledged position may be of a former GitRepo of that name.
+  if (last !== undefined && (isQueued || rule.order === "every")) return isQueued && rule.order === "every";
+  return (
+    stream.acknowledged !== null &&
+    (rule.order === "every" ? listPossiblePositions(stream).slice(-1) : listPossiblePositions(stream)).every(isSameEvent)
+  );
+}
+
+/** Withdraws messages that are no longer true, and closes the stream if nothing is left to send or to remember. */
+function settleStream(
+  state: DeliveryState,
+  { stream, rule, isNormal }: { stream: StreamState; rule: Rule; isNormal: boolean },
+  now: number,
+): ReportResult {
+  const effects = withdrawStaleMessages(state, { stream, rule }, now);
+  const isOpen = stream.queue.length > 0 || !isNormal;
+  if (!isOpen) closeStream(state, stream, now);
+  return { isOpen, effects };
+}
+
+/** The last news that the receiver has, may have, or is about to get; null if there is none. */
+export function getLastReported(stream: StreamState): ReceiverPosition | null {
+  const last = stream.queue.at(-1);
+  return last === undefined ? (listPossiblePositions(stream).at(-1) ?? null) : getFinalPosition(last);
+}

@@ -1,0 +1,114 @@
+import { type AlertedReceiver, buildAlertedReceiver } from "../delivery/stream/alerted-receivers.ts";
+import { isAlertCleanupStream } from "../delivery/stream/cleanup-identity.ts";
+import type { StreamState } from "../delivery/stream/stream.ts";
+import { isWebhook } from "../destination/kinds.ts";
+import { isPager } from "../destination/receiver.ts";
+import { toObject } from "../fleet/raw-value.ts";
+import type { SelectedGitRepo } from "../notification/resolving/match.ts";
+import { isPlatformNamespace } from "../notification/resolving/repository-policy.ts";
+import type { Rule } from "../notification/rule.ts";
+import type { Notification } from "../notification/schema/notification.ts";
+import { parseNotification } from "../notification/schema/parse-notification.ts";
+import { apiVersion } from "../notification/schema/schema.ts";
+import type { CoreState } from "./core-state.ts";
+import { getNotificationKey } from "./notification-set.ts";
+import { isRuleForStream } from "./rule-for-deleted-git-repo.ts";
+
+// Makes the rule by which a receiver gets the end of a failure, after the configuration has changed. A tenant that may write its
+// Deliveries could forge what is stored there. So that is parsed as a Notification of its namespace, and gets no more than one would.
+
+/** The rule that this process has paged by. It also covers a ClusterNotification in a tenant's namespace, whose fields are not stored. */
+const pagingRules = new WeakMap<AlertedReceiver, Rule>();
+
+/** The record of the receiver that has just got the stream's failure. */
+export function describeReceiver({ identity, thread }: StreamState, rule: Rule, secretsHash?: string): AlertedReceiver {
+  const named = buildAlertedReceiver(rule, identity);
+  const receiver = { ...named, thread: thread ?? undefined, secretsHash: named.pager && secretsHash };
+  if (isPager(rule.config)) pagingRules.set(receiver, rule);
+  return receiver;
+}
+
+export function withSecretsHash(receiver: AlertedReceiver, secretsHash: string | undefined): AlertedReceiver {
+  const [copy, rule] = [{ ...receiver, secretsHash }, pagingRules.get(receiver)];
+  if (rule !== undefined) pagingRules.set(copy, rule);
+  return copy;
+}
+
+/**
+ * The rule of a stream that has none in effect, for the end of its failure. A pager goes first. The other receivers get a copy
+ * of the end (core/active-rules/previous-receivers.ts).
+ */
+export function findResolveRule(state: CoreState, stream: StreamState): Rule | undefined {
+  const rules = (stream.alerted ?? []).flatMap((it) => rebuildPreviousRule(state, stream, it) ?? []);
+  return rules.findLast((it) => isPager(it.config)) ?? rules.at(-1);
+}
+
+/** A pager keeps the request that opened its alert. The present default says whether the rule is suspended. */
+export function rebuildPreviousRule(state: CoreState, stream: StreamState, receiver: AlertedReceiver): Rule | undefined {
+  const { notification, gitRepoNamespace } = stream.identity;
+  const current = applyStoredOverrides(state, stream, receiver);
+  const original = pagingRules.get(receiver) ?? parsePager(state, stream, receiver);
+  const rule = original ?? current;
+  if (rule === undefined || !isWebhook(rule.config)) return undefined;
+  const family = state.notifications.resolution.levels
+    .listVisibleIn(gitRepoNamespace)
+    .find((it) => it.identity.name === notification.name);
+  const suspended = family === undefined || (current?.suspended ?? family.spec.suspend === true);
+  const { targets, target, timing } = current ?? rule;
+  const secretsHash = isAlertCleanupStream(stream.identity) ? receiver.secretsHash : undefined;
+  return { ...rule, secretsHash, notification, targets, target, timing, suspended, order: "every", isPrevious: true };
+}
+
+/** Applies the remembered overrides to the present default. */
+function applyStoredOverrides(state: CoreState, stream: StreamState, receiver: AlertedReceiver): Rule | undefined {
+  const { resolution } = state.notifications;
+  const { identity, queue } = stream;
+  const { notification, gitRepoNamespace: namespace } = identity;
+  const defaults = resolution.levels
+    .listVisibleIn(namespace)
+    .filter((it) => !receiver.isAdded && getNotificationKey(it.identity) === getNotificationKey(notification));
+  const overrides = receiver.overrides.flatMap(({ name, written: spec }, index) => {
+    // Of two overrides, the first was the workspace's. `getRulesForLevels` asks only whether a level selects all GitRepos or
+    // some.
+    const selection = index === 0 ? {} : { gitRepos: { names: ["some"] } };
+    return parseLevel({ namespace, name }, { overrides: notification.name, ...selection, destinations: [spec] });
+  });
+  if (overrides.length < receiver.overrides.length) return undefined;
+  const { rules } = resolution.getRulesForLevels([...defaults, ...overrides], toSelectedGitRepo(stream));
+  const inTarget = (target: string) => rules.find((it) => isRuleForStream(it, { ...identity, target }));
+  // A target that only an override had is gone with it.
+  const found = inTarget(receiver.target ?? queue[0]?.target ?? identity.target) ?? inTarget("");
+  // 0.5.0 did not store the target of a cluster's alert.
+  const hasNoTarget = identity.gitRepoName === "" && receiver.target === undefined;
+  return found ?? (hasNoTarget ? rules.find((it) => it.destination === identity.destination) : undefined);
+}
+
+function parsePager({ notifications }: CoreState, stream: StreamState, { pager }: AlertedReceiver): Rule | undefined {
+  if (pager === undefined) return undefined;
+  const { notification, destination, gitRepoNamespace: namespace } = stream.identity;
+  const { kind, name } = notification;
+  if (kind === "ClusterNotification" && !isPlatformNamespace(namespace)) return undefined;
+  const spec = { destinations: [{ ...pager, name: destination }] };
+  // A ClusterNotification names the namespace of each Secret, and a Notification or an override does not.
+  const levels =
+    kind === "Notification" ? parseLevel({ namespace, name }, spec) : parseLevel({ name }, addSecretNamespace(namespace, spec));
+  return notifications.resolution.getRulesForLevels(levels, toSelectedGitRepo(stream)).rules[0];
+}
+
+function addSecretNamespace(namespace: string, spec: object): unknown {
+  const complete = (key: string, value: unknown) =>
+    /secretRef$/i.test(key) && value ? { namespace, ...toObject(value) } : value;
+  return JSON.parse(JSON.stringify(spec, complete));
+}
+
+/** Empty if the spec is invalid. */
+function parseLevel(metadata: { namespace?: string; name: string }, spec: unknown): readonly Notification[] {
+  const kind = metadata.namespace === undefined ? "ClusterNotification" : "Notification";
+  const parsed = parseNotification({ apiVersion, kind, metadata, spec });
+  return parsed.kind === "valid" ? [parsed.notification] : [];
+}
+
+function toSelectedGitRepo({ identity, repo, queue }: StreamState): SelectedGitRepo {
+  const { gitRepoNamespace: namespace, gitRepoName: name } = identity;
+  return { repo, branch: "", revision: "", ...queue[0]?.gitRepo, namespace, name, labels: {} };
+}

@@ -1,0 +1,103 @@
+import type { BundleFacts, BundleOnCluster, TargetBundle } from "../rollout.ts";
+import { type ClusterFilter, type ClusterSelection, type StagedCluster, getClusterStageName } from "../stage.ts";
+import { compareBundleFacts } from "./bundle-difference.ts";
+import { getClusterFacts, findClusterPart } from "./parts.ts";
+import { isSameValue } from "../../fleet/same-record.ts";
+
+export function isInSelection(selection: ClusterSelection | undefined, cluster: StagedCluster): boolean {
+  return selection === undefined || matchesFilter(getStageFilter(selection, getClusterStageName(cluster.stage)), cluster.name);
+}
+
+function getStageFilter(selection: ClusterSelection, stage: string): ClusterFilter {
+  if (stage === "") return selection;
+  return (
+    selection.partly?.find((it) => it.stage === stage) ?? {
+      clusters: [],
+      isExcept: selection.stages.includes(stage) || undefined,
+    }
+  );
+}
+
+function matchesFilter({ clusters, isExcept }: ClusterFilter, name: string): boolean {
+  return clusters.includes(name) !== (isExcept === true);
+}
+
+/** True if a cluster may be among both. */
+export function maySelectionsOverlap(one: ClusterSelection | undefined, other: ClusterSelection | undefined): boolean {
+  if (one === undefined || other === undefined) return true;
+  return ["", ...one.stages].some((stage) => {
+    const [first, second] = [getStageFilter(one, stage), getStageFilter(other, stage)];
+    const [listing, rest] = first.isExcept ? [second, first] : [first, second];
+    return listing.isExcept === true || listing.clusters.some((it) => matchesFilter(rest, it));
+  });
+}
+
+/** The places of `some` of the bundle's clusters; undefined if they are all of them, or none. */
+export function toClusterSelection(
+  some: readonly BundleOnCluster[],
+  bundle: Pick<TargetBundle, "clusters">,
+): ClusterSelection | undefined {
+  if (some.length === 0 || some.length === bundle.clusters().length) return undefined;
+  const selected = new Set(some);
+  const byStage = Map.groupBy(bundle.clusters(), (it) => getClusterStageName(it.stage));
+  const buildFilter = (stage: string): ClusterFilter => {
+    const all = byStage.get(stage) ?? [];
+    const isExcept = 2 * all.filter((it) => selected.has(it)).length > all.length;
+    return {
+      clusters: all.flatMap((it) => (selected.has(it) === isExcept ? [] : it.name)).sort(),
+      ...(isExcept && { isExcept }),
+    };
+  };
+  const stages = [...new Set(some.map((it) => getClusterStageName(it.stage)))].filter(Boolean).sort();
+  const partly = stages.map((stage) => ({ stage, ...buildFilter(stage) })).filter((it) => it.clusters.length > 0);
+  return { stages, ...buildFilter(""), ...(partly.length > 0 && { partly }) };
+}
+
+/** Clusters that have one stage and one content, and had one content before. So the first stands for all. */
+export type EquivalentClusters = readonly [BundleOnCluster, ...BundleOnCluster[]];
+
+/** Groups clusters by their stage, and by their part in each of these states of their bundle. */
+export function groupEquivalentClusters(
+  states: readonly (BundleFacts | undefined)[],
+  clusters: readonly BundleOnCluster[],
+): readonly EquivalentClusters[] {
+  const getPartIndex = (facts: BundleFacts | undefined, cluster: BundleOnCluster) =>
+    facts?.parts?.indexOf(findClusterPart(facts.parts, cluster) ?? {});
+  const getKey = (it: BundleOnCluster) =>
+    getClusterStageName(it.stage) + states.map((facts) => `/${getPartIndex(facts, it)}`).join("");
+  return [...Map.groupBy(clusters, getKey).values()] as unknown as EquivalentClusters[];
+}
+
+/** The clusters that a change has touched since `before`. Empty if the parts do not show that: any may be touched then. */
+export function listTouchedClusters(
+  before: BundleFacts | undefined,
+  bundle: Pick<TargetBundle, "facts" | "clusters">,
+): readonly EquivalentClusters[] {
+  const { facts } = bundle;
+  if (before === undefined || facts.digest === undefined) return [];
+  if ((before.parts ?? facts.parts) === undefined && isSameValue(before.stages, facts.stages)) return [];
+  const isTouched = ([it]: EquivalentClusters) =>
+    compareBundleFacts(getClusterFacts(before, it), getClusterFacts(facts, it)) !== "none";
+  return groupEquivalentClusters([before, facts], bundle.clusters()).filter(isTouched);
+}
+
+/** The stages from which a change has taken the bundle; undefined if there are none. */
+function findRemovedStages(
+  before: BundleFacts | undefined,
+  bundle: Pick<TargetBundle, "facts"> | undefined,
+): ClusterSelection | undefined {
+  const stages = before?.stages?.filter((it) => bundle?.facts.stages?.includes(it) !== true) ?? [];
+  const isShown = bundle === undefined || bundle.facts.digest !== undefined;
+  return stages.length > 0 && isShown ? { stages, clusters: [] } : undefined;
+}
+
+/** Where a change has touched a bundle since `before`; undefined if it may have touched all its clusters. */
+export function selectChangedClusters(
+  before: BundleFacts | undefined,
+  bundle: Pick<TargetBundle, "facts" | "clusters"> | undefined,
+): ClusterSelection | undefined {
+  const touched = bundle === undefined ? [] : listTouchedClusters(before, bundle);
+  return bundle !== undefined && touched.length > 0
+    ? toClusterSelection(touched.flat(), bundle)
+    : findRemovedStages(before, bundle);
+}

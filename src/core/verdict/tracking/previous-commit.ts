@@ -1,0 +1,39 @@
+import type { WakeTimer } from "../wake-timer.ts";
+import type { Assignment } from "./assignment.ts";
+import { findViolation } from "../ready-rule/clause.ts";
+import type { RolloutMemory } from "./memory.ts";
+import type { PreviousCommit } from "../rollout.ts";
+import type { Scope } from "../scope.ts";
+
+/** The ending rollout's commit if Fleet has applied it; otherwise the previous value of `previous`. */
+export function getLastAppliedCommit(
+  memory: RolloutMemory,
+  { isConfirmed }: { isConfirmed: boolean },
+): RolloutMemory["previous"] {
+  const { key, job, firstAppliedMs, deployments, previous, trackedMs } = memory;
+  let sinceMs = -Infinity;
+  for (const { labelledMs } of deployments.values()) sinceMs = Math.max(sinceMs, labelledMs);
+  const isLabelled = Number.isFinite(sinceMs);
+  if (key === null || job.outcome === "failed" || (firstAppliedMs === Infinity && !isLabelled)) return previous;
+  return { commit: key.commit, sinceMs: isLabelled ? sinceMs : trackedMs, ...(!isConfirmed && { isUnconfirmed: true }) };
+}
+
+/**
+ * The commit that the clusters still run while Fleet shows a failed one. The clusters prove the running commit's outcome,
+ * although its rollout was replaced.
+ */
+export function findStillRunningCommit({ view, memory, timing }: Scope, timer: WakeTimer): PreviousCommit | undefined {
+  const { previous, key, rule, removed, hasAllDeployments } = memory;
+  if (previous === null || previous.commit === key?.commit || removed.bundles.size > 0 || !hasAllDeployments) return undefined;
+  const { commit } = previous;
+  const getOkMs = (assignment: Assignment | undefined) => assignment?.health.okMs ?? Infinity;
+  let { sinceMs } = previous;
+  for (const { uid, commit: label } of view.bundles.values())
+    if (label === commit) sinceMs = Math.max(sinceMs, getOkMs(memory.bundles.get(uid)));
+  for (const deployment of view.bundleDeployments.values()) {
+    if (findViolation(rule.cluster, { deployment, commit, reach: "reached" }) !== null) return undefined;
+    sinceMs = Math.max(sinceMs, getOkMs(memory.deployments.get(deployment.uid)));
+  }
+  if (sinceMs === Infinity || view.bundleDeployments.size === 0) return undefined;
+  return { commit, hasSettled: timer.hasPassed(sinceMs + timing.settleMs) };
+}

@@ -1,4 +1,0 @@
-/** The HTTP status in an error of Octokit; undefined for any other error. */
-export function statusOf(error: unknown): unknown {
-  return (error as { status?: unknown } | null)?.status;
-}

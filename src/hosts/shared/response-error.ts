@@ -1,0 +1,36 @@
+/**
+ * What an answer means, if its status does not tell:
+ * - unknownCommit: the repository lacks the commit.
+ * - passing: nothing was written, and a retry may work.
+ * - foreign: it is not an answer of this kind of host.
+ */
+type Meaning = "unknownCommit" | "passing" | "foreign";
+
+/** An answer that is not the one that was asked for. `message` is the host's own text, as one short line. */
+export class HostResponseError extends Error {
+  override readonly name = "HostResponseError";
+  readonly status: number;
+  readonly headers: Headers;
+  readonly meaning: Meaning | null;
+
+  constructor({ status, headers }: Pick<Response, "status" | "headers">, message: string, meaning: Meaning | null = null) {
+    super(message);
+    this.status = status;
+    this.headers = headers;
+    this.meaning = meaning;
+  }
+
+  withMeaning(meaning: Meaning): HostResponseError {
+    return new HostResponseError(this, this.message, meaning);
+  }
+}
+
+export function isResponseError(error: unknown, status: number, text = /(?:)/): error is HostResponseError {
+  return error instanceof HostResponseError && error.status === status && text.test(error.message);
+}
+
+/** For `catch`: turns a 404 into null. */
+export function nullIfMissing(error: unknown): null {
+  if (isResponseError(error, 404) && error.meaning === null) return null;
+  throw error;
+}

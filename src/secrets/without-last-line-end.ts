@@ -1,4 +1,0 @@
-/** Removes trailing newlines. The files and commands that Secrets are created from often add one by accident. */
-export function withoutLastLineEnd(text: string): string {
-  return text.replace(/(?:\r?\n)+$/, "");
-}
